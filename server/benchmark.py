@@ -14,10 +14,12 @@ import sys
 from argparse import ArgumentParser
 from collections.abc import Callable, Iterator
 from contextlib import contextmanager
+from itertools import islice
 from json import dumps
 from pathlib import Path
 from statistics import median
 from tempfile import TemporaryDirectory
+from typing import IO
 from urllib.parse import urlencode
 from urllib.request import HTTPCookieProcessor, ProxyHandler, Request, build_opener
 
@@ -75,9 +77,16 @@ def running(size: int, checkout: Path) -> Iterator[tuple[int, dict[str, str]]]:
         ]
         with subprocess.Popen(command, env=environment, stdout=subprocess.PIPE, text=True) as server:
             try:
-                yield server.pid, dict(server.stdout.readline().split() for _ in range(size + 2))
+                yield server.pid, read_links(server.stdout, Path(folder, "data/links.txt"), size + 2)
             finally:
                 server.terminate()
+
+
+def read_links(output: IO[str], file: Path, count: int) -> dict[str, str]:
+    """Return the links of a server that starts. A release before 0.25.0 prints them, and writes no *file*."""
+    first = output.readline()
+    lines = file.read_text("utf-8").splitlines() if file.exists() else [first, *islice(output, count - 1)]
+    return dict(line.split() for line in lines)
 
 
 class Browser:

@@ -17,6 +17,7 @@ from covenant_rules_server.state.snapshots import Snapshot
 from .pages import PASSWORD, Page, Visitor
 
 UNITS = ("xa-a", "xa-b", "xa-c")
+ANSWERS = {"edition": "2026", "rates_persons": "False"}
 
 
 class Person(Visitor):
@@ -34,7 +35,7 @@ class Person(Visitor):
         return self
 
     def open_year(self, title, starter="", **typed):
-        page = self.submit(f"/years/new?starter={starter}", {"title": title, "edition": "2026", **typed})
+        page = self.submit(f"/years/new?starter={starter}", {**ANSWERS, "title": title, **typed})
         assert "/setup" in page.url, page.text
         bloc = Bloc(Year.objects.latest("pk"))
         self.at(bloc.round)
@@ -71,7 +72,11 @@ class Bloc:
 
     @classmethod
     def from_folder(cls, folder):
-        return cls(*folders.take_folder(cr.load(folder), folder))
+        """Take a folder, whose head then says that it rates units."""
+        year, notices = folders.take_folder(cr.load(folder), folder)
+        year.rates_persons = bool(year.rates_persons)
+        year.save()
+        return cls(year, notices)
 
     def enter(self, member):
         person = Person()

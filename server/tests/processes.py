@@ -50,6 +50,7 @@ class Installation:
         self.environment = os.environ | {"COVENANT_RULES_DATA": str(data), "COVENANT_RULES_DATABASE": postgresql}
         self.address = ["--host", "127.0.0.1", "--port", str(self.port)]
         self.process = None
+        self.links = {}
 
     def run(self, *arguments):
         return subprocess.run(
@@ -62,13 +63,11 @@ class Installation:
             self.process = subprocess.Popen(
                 command, env=self.environment, stdout=subprocess.PIPE, stderr=log, encoding="utf-8"
             )
-        self.links = {}
-        for line in self.process.stdout:
-            name, _, link = line.strip().partition("\t")
-            self.links[name] = link
-            if name == "@head" or not link:
-                return self
-        raise AssertionError(self.log.read_text("utf-8"))
+        self.printed = self.process.stdout.readline()
+        assert self.printed, self.log.read_text("utf-8")
+        if self.printed.endswith("links.txt\n"):
+            self.links = dict(line.split("\t") for line in (self.data / "links.txt").read_text("utf-8").splitlines())
+        return self
 
     def kill(self):
         if self.process:

@@ -139,7 +139,9 @@ def open_sample(kind, *, with_awards=False, adapt=None, **settings):
     if adapt:
         adapt(parts)
     rules = load_rules(parts, {})
-    year = years.open_year(Actor(), Draft(rules, []), rates_persons=kind == "staff", **settings)
+    year = years.open_year(
+        Actor(), Draft(rules, []), rates_persons=kind == "staff", **{"own_form_first": False, **settings}
+    )
     add_rounds(year, rules, [Round.Kind.PERIOD])
     roles = {unit: [(year, "unit", unit)] for unit in UNITS}
     roles |= {"appraiser": [(year, "appraiser", "")], "head": [(year, "head", "")], "board": [(None, "board", "")]}

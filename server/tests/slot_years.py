@@ -15,7 +15,7 @@ def open_year(terms, policy, kinds=(), **registered):
     """Return a year of three units, and its people by role or unit."""
     units = [{"unit": unit, "title": NAMES[unit], **registered} for unit in UNITS]
     rules = load_rules({"covenant": terms, "registrations": {"covenant": "thu", "units": units}, "awards": policy}, {})
-    year = years.open_year(Actor(), Draft(rules, []))
+    year = years.open_year(Actor(), Draft(rules, []), rates_persons=False)
     add_rounds(year, rules, kinds)
     roles = {unit: ("unit", unit) for unit in UNITS} | {role: (role, "") for role in ("appraiser", "head")}
     return year, {name: account(name, (year, *role)).at(year.final_round()) for name, role in roles.items()}

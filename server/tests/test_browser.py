@@ -13,6 +13,7 @@ import pytest
 from docx import Document
 
 from .conftest import SMALL, shared_file
+from .decree import month_of_work
 from .pages import PASSWORD
 from .people import word_table
 from .processes import Remote, package, program
@@ -149,6 +150,7 @@ class Person:
 
     def open_bloc(self, title, name, table):
         self.press("Các khối", "Mở khối mới").write("Tên khối", title).write("Năm", "2026")
+        self.choose("Năm này chấm điểm", "False")
         return self.attach("Bảng điểm", name, table).look("new-year").press("Đọc bảng điểm", "Thêm đơn vị")
 
     def invite(self):
@@ -294,16 +296,6 @@ def test_a_month_of_decree_335_on_a_phone(enter, installation, tmp_path):
     assert standings["cong-chuc-b"].card.periods["t5"] is None
 
 
-def month_of_work(month, done):
-    """Return an official's form with all 30 common points, and with *done* tasks of ten."""
-    task = {"task": "Hộ tịch", "coefficient": 1, "assigned": 10, "done": done}
-    fields = {f"{column}:tasks:work@t{month}:0": value for column, value in task.items()}
-    fields[f"note:tasks:work@t{month}"] = "theo sổ"
-    for number, mark in enumerate(["5"] * 2 + ["2,5"] * 8, 1):
-        fields |= {f"value:1.{number}@t{month}": mark, f"note:1.{number}@t{month}": "theo sổ"}
-    return fields
-
-
 def test_the_chair_chooses_between_equals_under_decree_335(enter, installation, tmp_path):
     """Of six officials, A and B have 30 + 70 points and the others 30 + 56. Five good ones allow one excellent."""
     tasks_done = {"A": 10, "B": 10, "C": 8, "D": 8, "E": 8, "G": 8}
@@ -323,7 +315,8 @@ def test_the_chair_chooses_between_equals_under_decree_335(enter, installation, 
             saved = appraiser.submit(form, month_of_work(month, done), having="seen", to=f"{form}/appraise")
             assert "chưa lưu được" not in saved.text
 
-    head.approve("Tổng kết", "công chức").press("Công bố kết quả").see("Chưa công bố").look("tie")
+    head.approve("Tổng kết", "công chức").press("Ghi người đứng đầu và xếp loại của cơ quan")
+    head.press("Không ai trong danh sách là người đứng đầu").press("Công bố kết quả").see("Chưa công bố").look("tie")
     head.press("Nếu bằng nhau ở suất cuối, hãy ghi quyết định của hội nghị")
     head.choose("Công chức", "Công chức B").choose("Xếp loại", "Hoàn thành xuất sắc nhiệm vụ")
     head.write("Cấp quyết định", "Chủ tịch").write("Lý do", "theo cuộc họp").press("Thêm").look("decision")
@@ -628,7 +621,7 @@ def test_unsaved_text_comes_back_under_its_own_question_or_is_only_shown(enter, 
     assert shown("value") == list("12345")
 
     table = deductions("Báo cáo", "Hội họp", "Khác", "Khác")
-    head.press("Thiết lập", "Tải bảng điểm khác").attach("Bảng điểm", "bang.csv", table).press("Lưu")
+    head.press("Thiết lập", "Tải bảng điểm khác").attach("Bảng điểm", "bang.csv", table).press("Lưu", "Áp dụng")
     clerk.press("Lưu").see("Giao ước vừa được sửa").press("Quay lại")
     clerk.page.locator("#figures .recover").click()
     assert (shown("value"), shown("note")) == (["2", "3", "", ""], ["theo sổ", "", "", ""])
@@ -667,6 +660,7 @@ def test_a_double_click_sends_a_form_once(enter, installation):
     head.press("Mở khối mới").write("Tên khối", "Cụm").write("Năm", "2026").attach(
         "Bảng điểm", "bang.docx", word_table()
     )
+    head.choose("Năm này chấm điểm", "False")
     double_click("Đọc bảng điểm")
     head.press("Làm tròn, xếp hạng")  # Its form has a field named `method`.
     double_click("Lưu")
@@ -678,3 +672,55 @@ def test_a_double_click_sends_a_form_once(enter, installation):
     head.see("Đã áp dụng bản sửa").press("Thêm đơn vị").write("Tên các đơn vị", "Xã B").press("Lưu")
     page.go_back()
     head.write("Tên các đơn vị", "Xã C").press("Lưu").see("Đã lưu bản sửa")
+
+
+def second_tab_of(person):
+    """Return a colleague with the same roles, whose browser holds no draft of *person*."""
+    context = person.page.context.browser.new_context()
+    context.add_cookies(person.page.context.cookies())
+    colleague = Person(context.new_page(), keyboard=False, pictures=None)
+    colleague.page.goto(person.page.url)
+    return colleague
+
+
+def test_a_restored_draft_replaces_the_newer_entry_of_a_colleague_only_after_the_question(enter, installation):
+    head = enter(installation().start().first_run_link(), "lanh-dao")
+    head.press("Mở khối mới", "Đánh giá công chức theo Nghị định 335")
+    head.write("Tên cơ quan", "Văn phòng").write("Năm", "2025").press("Tiếp tục", "Thêm công chức")
+    head.write("Tên các công chức", "An").choose("Vị trí", "chuyen-mon").press("Lưu")
+    first = enter(head.invite()[0], "cong-chuc").press("Tháng 5", "Phiếu của mình")
+    second = second_tab_of(first)
+
+    def type_tasks(person, *tasks):
+        for row, task in enumerate(tasks):
+            for column, text in enumerate(task):
+                person.page.locator(".task").nth(row).locator("input").nth(column).fill(text)
+
+    def shown(person):
+        cells = person.page.locator(".task input, [name$=':1.1@t5']:not([type=file])").all()
+        return [cell.input_value() for cell in cells if cell.input_value()]
+
+    type_tasks(first, ("Hộ tịch", "1", "10", "8"))
+    first.page.locator("[name='value:1.1@t5']").fill("3")
+    type_tasks(second, ("Báo cáo", "2", "5", "5", "1"), ("Chứng thực", "1", "3", "3"))
+    second.page.locator("[name='value:1.1@t5']").fill("4,75")
+    second.page.locator("[name='note:1.1@t5']").fill("theo sổ")
+    colleagues = shown(second.press("Lưu"))
+
+    first.page.reload()
+    first.page.locator("#figures .recover").click()
+    assert shown(first) == ["Hộ tịch", "1", "10", "8", "3"]
+    first.press("Lưu").see("2 mục chưa lưu được").see("vừa ghi “4,75”")
+    second.page.reload()
+    assert shown(second) == colleagues
+    first.press("Lưu").see("Đã lưu 2 mục")
+
+
+def test_typed_figures_outlast_the_upload_of_a_damaged_file(enter, installation):
+    head = enter(installation().start().first_run_link(), "thu-ky")
+    head.open_bloc("Cụm", "bang.docx", word_table()).write("Tên các đơn vị", "Xã A").press("Lưu")
+    head.press("Bảng chung", "Tổng kết", "Xã A").write("Cải cách", "25").write("Chế độ", "9")
+    head.click("Điền từ tệp Excel hoặc Word").attach("Biểu mẫu Excel", "hong.xlsx", b"PK damaged").press("Đọc tệp")
+
+    head.page.locator("#figures .recover").click()
+    assert [head.field(label).input_value() for label in ("Cải cách", "Chế độ")] == ["25", "9"]

@@ -20,6 +20,7 @@ import pytest
 from django.core.management import call_command
 
 from .conftest import ROOT, SMALL, execute
+from .pages import PASSWORD
 from .processes import COMMAND, Remote, free_port, program
 
 RELEASED = ROOT / "tests/released/dc4eef3/server"
@@ -90,6 +91,7 @@ def upgrade_whole(server, packed, migration):
     assert all(before.values())
     server.run("upgrade").check_returncode()
     assert rows() == before
+    assert not any(waits for (waits,) in server.rows("year", "own_form_first"))  # it shows what it showed
 
 
 @pytest.mark.slow
@@ -221,18 +223,63 @@ def test_a_damaged_database_is_refused_and_restored(any_database, installation, 
 
 
 @pytest.mark.slow
-def test_shared_links_stay_out_of_the_journal(any_database, installation):
+def test_a_start_without_options_keeps_links_data_and_port_to_this_user_and_machine(any_database, installation):
     server = installation()
-    reader, writer = os.pipe()
-    journal = {"JOURNAL_STREAM": f"{os.fstat(writer).st_dev}:{os.fstat(writer).st_ino}"}
-    server.process = subprocess.Popen(
-        [*COMMAND, SMALL, *server.address], env=server.environment | journal, stdout=writer
-    )
-    os.close(writer)
-    with os.fdopen(reader, encoding="utf-8") as logged:
-        assert logged.readline().endswith("links.txt\n")
-    server.links = dict(line.split("\t") for line in (server.data / "links.txt").read_text("utf-8").splitlines())
+    server.data.mkdir(mode=0o755)
+    server.address = ["--port", str(server.port)]
+    server.start(SMALL)
+
+    assert "/join/" not in server.printed + server.log.read_text("utf-8")
     assert "Xã A" in server.enter("@head").get().text
+    assert all(link.startswith("http://127.0.0.1:") for link in server.links.values())  # where it listens
+    assert "--host 0.0.0.0" in server.log.read_text("utf-8")
+    assert Remote(server.url).post("api/v1/score").status == 422  # it is read, though nobody has signed in
+    if os.name == "posix":
+        assert [(server.data / name).stat().st_mode & 0o777 for name in ("year.sqlite3", "links.txt")] == [0o600] * 2
+        (server.data / "year.sqlite3").chmod(0o644)  # as an earlier release left it
+        server.run("upgrade").check_returncode()
+        assert (server.data / "year.sqlite3").stat().st_mode & 0o777 == 0o600
+
+
+@pytest.mark.slow
+def test_a_restore_brings_back_no_access_that_was_ended(installation, tmp_path):
+    server = installation().start(SMALL)
+    admin, head = Remote(server.url), server.enter("@head")
+    admin.sign_up(server.first_run_link(), "quan-tri")
+    links = [head.submit("members", {"role": "appraiser"}, having="role").secrets().popitem()[1] for _ in range(5)]
+    people = {name: Remote(server.url) for name in ("khoa", "go", "doi", "con")}
+    for (name, person), link in zip(people.items(), links, strict=False):
+        person.sign_up(link, name)
+    tokens = [head.submit("members", {"program": name}, having="program").secrets()[name] for name in ("cu", "moi")]
+    server.run("backup", tmp_path / "backup").check_returncode()
+
+    ids = dict(server.rows("member", "name, id"))
+    roles = dict(server.rows("membership", "member_id, id"))
+    token = head.get("members").form("role")[1]["csrfmiddlewaretoken"]
+    Remote(server.url).sign_up(links[-1], "muon")
+    admin.submit("admin/people", {"close": ids["khoa"]}, having="close")
+    for button in ({"membership": roles[ids["go"]]}, {"token": 1}, {"name": "xa-a"}):
+        head.post("members", {"csrfmiddlewaretoken": token, **button})
+    new = dict.fromkeys(("new_password1", "new_password2"), "câu mới dài hơn")
+    people["doi"].submit("/password", {"old_password": PASSWORD, **new})
+
+    def opens_the_year(name, password=PASSWORD):
+        person = Remote(server.url)
+        person.sign_in(name, password)
+        return person.get("/rounds/1/").text.startswith("Tổng kết")
+
+    def reads_results(key):
+        program = Remote(server.url)
+        program.opener.addheaders = [("Authorization", f"Bearer {key}")]
+        return program.get("api/v1/results").status == 200
+
+    for _ in range(2):  # the second restore replaces data in which the first had closed them
+        server.run("restore", tmp_path / "backup").check_returncode()
+        assert [name for name in people if opens_the_year(name)] == ["con"]
+        assert opens_the_year("doi", "câu mới dài hơn")
+        assert list(map(reads_results, tokens)) == [False, True]
+        offered = (links[-1], server.links["xa-a"], server.links["xa-b"])
+        assert [Remote(server.url).get(link).status for link in offered] == [404, 404, 200]
 
 
 @pytest.mark.external
@@ -252,7 +299,8 @@ def test_the_documented_service_behind_nginx(any_database, installation, tmp_pat
     (tmp_path / "nginx.conf").write_text(whole, "utf-8")
     certify = "openssl req -x509 -newkey ed25519 -nodes -keyout key.pem -out certificate.pem -subj /CN=test -addext subjectAltName=IP:127.0.0.1"
     subprocess.run(certify.split(), cwd=tmp_path, check=True, capture_output=True)
-    person = Remote(public, HTTPSHandler(context=ssl.create_default_context(cafile=tmp_path / "certificate.pem")))
+    trust = ssl.create_default_context(cafile=tmp_path / "certificate.pem")
+    person = Remote(public, HTTPSHandler(context=trust))
     link = server.first_run_link()
     with subprocess.Popen([nginx, "-p", tmp_path, "-c", "nginx.conf", "-e", "stderr"]) as proxy:
         try:
@@ -268,11 +316,14 @@ def test_the_documented_service_behind_nginx(any_database, installation, tmp_pat
                 assert (path.startswith("/thi-dua/"), person.get(path).status) == (True, 200)
             (invitation,) = person.submit("admin/people", having="role").secrets().values()
             assert invitation.startswith(f"{public}/invitations/")
+            guest = Remote(public, HTTPSHandler(context=trust))
+            assert guest.post("api/v1/score").status == 401
+            assert "Theo dõi mọi khối" in guest.sign_up(invitation, "ban").text
             assert b'"/thi-dua/api/v1/score"' in person.get("api/v1/openapi.json").content
         finally:
             proxy.terminate()
     assert {(cookie.secure, cookie.path) for cookie in person.cookies.cookiejar} == {(True, "/thi-dua/")}
-    logs = server.log.read_text("utf-8") + (tmp_path / "access.log").read_text("utf-8") + "".join(server.links)
+    logs = server.log.read_text("utf-8") + (tmp_path / "access.log").read_text("utf-8") + server.printed
     assert "POST /thi-dua/invitations/*** 302" in logs
     assert link.rpartition("/")[2] not in logs
 

@@ -71,5 +71,5 @@ def test_it_installs_again_only_after_an_upgrade_or_a_move(tmp_path, capsys):
     [([], True), (["khoi-1"], True), (["--data", "x", "backup"], False), (["--public-url", "https://x"], False)],
 )
 def test_the_launcher_serves_the_network_of_the_office(arguments, serves_network):
-    network = ["--host", "0.0.0.0"] if serves_network else []  # noqa: S104
+    network = ["--host", "0.0.0.0"] if serves_network else []
     assert start.server_arguments(arguments) == [*network, *arguments]

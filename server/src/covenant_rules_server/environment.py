@@ -9,6 +9,8 @@ from secrets import token_urlsafe
 import django
 from django.conf import settings
 
+LOOPBACK = "127.0.0.1"
+
 
 def write_secret(path: Path, text: str) -> None:
     """Write a file that only this user can read, whole or not at all."""

@@ -11,15 +11,17 @@ from itertools import chain
 import covenant_rules as cr
 from django.conf import settings
 from django.core.exceptions import BadRequest
-from django.http import Http404, HttpRequest, HttpResponse
+from django.http import HttpRequest, HttpResponse
 from django.utils import translation
 from django.utils.deprecation import MiddlewareMixin
 from django.utils.encoding import escape_uri_path
 from django.utils.translation import gettext as _
 
 from covenant_rules_server.advice import explain_error
+from covenant_rules_server.api.common import unauthorised
 from covenant_rules_server.api.large_requests import BusyError, RequestQueue
 from covenant_rules_server.api.stored_answers import Response
+from covenant_rules_server.api.v1 import TokenAuth
 from covenant_rules_server.errors import RefusedError
 from covenant_rules_server.throttle import PROGRAMS, Throttle
 from covenant_rules_server.views.errors import error_response, is_api
@@ -59,15 +61,16 @@ def language_and_headers(respond: Handler) -> Handler:
 
 
 class RequestLimits(MiddlewareMixin):
-    """Refuses too many requests, and text that no browser sends."""
+    """Refuses too many requests, strangers at the scoring routes, and text that no browser sends."""
 
     def process_view(self, request: HttpRequest, *_view: object) -> HttpResponse | None:
         """Return the refusal, if there is one."""
         address = request.META.get("REMOTE_ADDR")
         if is_api(request):
-            if request.method == "POST" and not settings.OPEN_API:  # the operator has switched scoring routes off
-                raise Http404
             allowed = PROGRAMS.allows(address)
+            is_scoring = request.method == "POST"
+            if allowed and is_scoring and not settings.OPEN_API and not TokenAuth()(request):
+                return unauthorised(request)
         else:
             posted_texts = (text for _name, values in request.POST.lists() for text in values)
             texts = chain([request.path], request.GET.values(), posted_texts)

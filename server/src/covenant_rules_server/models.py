@@ -8,12 +8,13 @@ from __future__ import annotations
 
 from collections.abc import Collection
 from secrets import token_urlsafe
-from typing import ClassVar, Self
+from typing import Any, ClassVar, Self
 
 from django.contrib.auth.base_user import AbstractBaseUser, BaseUserManager
 from django.db import models
 from django.utils.crypto import salted_hmac
 from django.utils.timezone import localdate, now
+from django.utils.translation import get_language
 from django.utils.translation import gettext_lazy as _
 
 
@@ -31,6 +32,12 @@ class Member(AbstractBaseUser):
 
     objects: ClassVar[BaseUserManager[Self]] = BaseUserManager()
     USERNAME_FIELD = "name"
+
+    def save(self, *args: Any, **kwargs: Any) -> None:
+        """Save the account. A new password ends every link that was made to reset the old one."""
+        if self.pk and Member.objects.filter(pk=self.pk).exclude(password=self.password).exists():
+            Invitation.objects.filter(account=self).delete()
+        super().save(*args, **kwargs)
 
     def get_session_auth_hash(self) -> str:
         """Return what ends every session when the key or the password is changed."""
@@ -58,10 +65,14 @@ class Year(models.Model):
     edition = models.CharField(_("Năm"), max_length=200)
     previous = models.ForeignKey("self", models.PROTECT, null=True, related_name="successors")
     peers = models.CharField(_("Phiếu của đơn vị khác"), max_length=10, choices=Peers, default=Peers.FIGURES)
-    rates_persons = models.BooleanField(_("Đánh giá cá nhân: mỗi người chỉ thấy kết quả của mình"), default=False)
+    own_form_first = models.BooleanField(
+        _("Chỉ xem được sau khi đã nộp phiếu của mình, hoặc khi hết hạn nộp"), default=True
+    )
+    rates_persons = models.BooleanField(_("Năm này chấm điểm"), null=True)  # None until the head has said
     locks = models.BooleanField(_("Khóa phiếu sau khi nộp"), default=True)
     audience = models.CharField(_("Kết quả khi mới công bố"), max_length=10, choices=Audience, default=Audience.MEMBERS)
     office = models.JSONField(default=dict)  # as `covenant_rules.papers` takes it
+    confirmed = models.JSONField(default=list)  # the keys of what the head has confirmed, in `state/preconditions.py`
     folder_digests = models.JSONField(null=True)  # of each part as last read; None for a year without a folder
     cache_key = models.CharField(max_length=40, default=new_key)  # after a restore, ids may mean other acts
 
@@ -69,9 +80,14 @@ class Year(models.Model):
         ordering = ("-edition", "title", "pk")
 
     @property
+    def is_private(self) -> bool:
+        """Whether each sees only their own results: it rates persons, or nobody has said yet that it does not."""
+        return self.rates_persons is not False
+
+    @property
     def shares_figures(self) -> bool:
         """Whether units see each other's forms."""
-        return self.peers != self.Peers.NOTHING and not self.rates_persons
+        return self.peers != self.Peers.NOTHING and not self.is_private
 
     @property
     def is_removable(self) -> bool:
@@ -116,6 +132,7 @@ class Round(models.Model):
     kind = models.CharField(max_length=10, choices=Kind)
     period = models.CharField(max_length=200, blank=True)  # its id in the covenant
     title = models.CharField(max_length=400, blank=True)
+    english_title = models.CharField(max_length=400, blank=True)
     position = models.PositiveIntegerField()
     part_of = models.ForeignKey("self", models.PROTECT, null=True, related_name="parts")  # of a period: the year-end
     opens = models.DateField(_("Mở từ ngày"), null=True, blank=True)
@@ -127,6 +144,8 @@ class Round(models.Model):
         constraints = (models.UniqueConstraint(fields=("year", "kind", "period"), name="one_round_of_a_kind"),)
 
     def __str__(self) -> str:
+        if self.english_title and (get_language() or "").startswith("en"):
+            return self.english_title
         return self.title or self.get_kind_display()
 
     @property

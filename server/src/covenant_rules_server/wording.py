@@ -22,6 +22,26 @@ UNIT_LABELS = {  # the library's labels of which a year that rates persons has i
     "các đơn vị vi phạm trong năm": _("Các đơn vị vi phạm trong năm"),
     "khi không áp dụng cho đơn vị": _("Khi không áp dụng cho đơn vị"),
 }
+PREFIX_LABELS = {  # of the special rows of a form
+    "points": _("điểm ghi sẵn"),
+    "agreed": _("điểm thống nhất"),
+    "self_score": _("điểm tự cho"),
+    "not_applicable": _("không áp dụng"),
+    "invalid": _("bác bỏ"),
+    "waiver": _("miễn trừ"),
+}
+GROUP_TITLES = {  # of the groups that the server's own rules declare
+    "dan-dau": _("Đơn vị dẫn đầu khối, cụm"),
+    "lanh-dao": _("Lãnh đạo"),
+    "nghiep-vu": _("Nghiệp vụ"),
+    "van-phong": _("Văn phòng"),
+    "om-dau-thai-san": _("Nghỉ ốm đau, thai sản"),
+    "dung-dau": _("Người đứng đầu"),
+    "to-chuc-xuat-sac": _("Đứng đầu tổ chức hoàn thành xuất sắc"),
+    "to-chuc-tot": _("Đứng đầu tổ chức hoàn thành tốt"),
+    "to-chuc-hoan-thanh": _("Đứng đầu tổ chức hoàn thành"),
+    "to-chuc-khong-hoan-thanh": _("Đứng đầu tổ chức không hoàn thành"),
+}
 MEASURE = "measure:"  # before the id of a measure, where a criterion has that id too
 
 

@@ -165,9 +165,16 @@ def test_each_field_has_one_type():
             assert "$ref" in kind or kind["type"] != "object" or name.endswith("_object")
 
 
-def test_the_open_routes_can_be_switched_off():
+def test_the_scoring_routes_need_a_token_unless_they_are_open(bloc):
+    token = bloc.enter("@head").post("members", {"program": "x"}).secrets()["x"]
+
+    def status(path, key):
+        return Client().post(path, {}, "application/json", headers={"Authorization": f"Bearer {key}"}).status_code
+
     with override_settings(OPEN_API=False):
-        assert [post(name, YEAR).json() for name in ("score", "nothing")] == [{"detail": "Not Found"}] * 2
+        for path in ("/score", "/api/v1/score"):
+            assert (status(path, "guessed"), status(path, token)) == (401, 422)  # an empty request is read
+        assert post("score", YEAR).status_code == 401
 
 
 def test_a_token_reads_what_its_year_published(bloc, folder):
@@ -186,7 +193,7 @@ def test_a_token_reads_what_its_year_published(bloc, folder):
     path = head.publish().url[1:]
     assert [unit["total"]["exact"] for unit in read(own, path).json()["units"]] == ["95", "90", "45"]
     assert [read(token, path).status_code for token in (general, foreign, "guessed")] == [200, 404, 401]
-    bloc.set(rates_persons="on")
+    bloc.set(rates_persons="True")
     assert [len(read(token).json()) for token in (own, general)] == [1, 0]
     head.post(f"/{path}", {"audience": "withdrawn"})
     assert read(own).json() == []

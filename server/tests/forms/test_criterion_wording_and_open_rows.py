@@ -207,3 +207,11 @@ def test_each_line_of_a_rule_keeps_its_depth_and_stays_text():
         '<span class="listed" style="--depth: 0">+ Có họp:</span>',
         '<span class="listed" style="--depth: 1">• Mỗi &lt;i&gt; bớt 1 điểm</span>',
     ]
+
+
+def test_new_points_under_words_that_state_the_old_ones_are_asked_about_in_an_open_row_too(head):
+    table = "TT;Nội dung;Điểm;Cách chấm\n1;Dự họp;10;Họp đủ được 10 điểm, tùy tình hình mà trừ bớt\n2;Báo cáo;90;"
+    head.open_year("Khối", covenant=upload("bang.csv", table))
+
+    assert "lời quy định vẫn như cũ" in head.submit("setup/criteria/1", {"points": "15"}).text
+    head.change("setup/criteria/1", {"points": "15", "words_only": "on"})

@@ -115,4 +115,29 @@ def test_a_lapsed_flag_is_questioned_until_it_passes_on(bloc, head):
     head.change(FLAG_PAGE, {"rank": "", "places": "1"})
     assert bloc.awards() == {"xa-b": "co", "xa-a": "khen"}
     assert warning not in head.get().text
-    assert "vi phạm đã ghi sẽ bị xóa" in head.submit(FLAG_PAGE, {"clean_record": None}).text
+    assert "Sẽ bị bỏ hoặc thay: Vi phạm: Xã A" in head.submit(FLAG_PAGE, {"clean_record": None}).text
+
+
+def test_this_class_or_better_keeps_its_meaning_when_a_class_is_added(bloc, head):
+    head.change("setup/classes", {"name-0": "Tốt", "least-0": "80", "name-1": "Khá", "least-1": "60", "name-2": "Kém"})
+    head.change(FLAG_PAGE, {"rank": "", "class": "loai-tot", "places": "1"})
+    head.change("setup/classes", {"name-3": "Xuất sắc", "least-3": "93"})
+    assert bloc.awards()["xa-a"] == "co"
+
+    head.change(FLAG_PAGE, {"class": "loai-kha"})
+    (classes,) = (condition["class"] for condition in conditions(bloc, 0) if "class" in condition)
+    assert classes == ["loai-xuat-sac", "loai-tot", "loai-kha"]
+
+
+@pytest.mark.parametrize(
+    ("page", "typed", "refusal"),
+    [
+        ("setup/units/xa-b", {"name": "xã a"}, "có hai lần"),
+        ("setup/awards", {"name": "Cờ thi đua"}, "có hai lần"),
+        ("setup/classes", {"name-0": "Tốt", "least-0": "80", "name-1": "Tốt"}, "có hai lần"),
+        ("setup/classes", {"name-0": "Tốt", "least-0": "900", "name-1": "Kém"}, "cao nhất là 100"),
+    ],
+)
+def test_an_evident_mistake_is_refused(bloc, page, typed, refusal):
+    assert refusal in bloc.enter("@head").submit(page, typed).text
+    assert not draft_of(bloc.year).proposal

@@ -214,3 +214,27 @@ def test_a_target_in_force_is_described_and_held_against_its_result(database):
     assert "Đang áp dụng: Thu (triệu đồng), tối thiểu" in clerk.get("units/a").text
     assert "cách rất xa kết quả 3.600.000.000" in clerk.at(end).fill("a", {"ket-qua-2.1": "3600000000"}).text
     assert "cách rất xa" not in clerk.at(end).fill("a", {"ket-qua-2.1": "3600"}).text
+
+
+def test_a_step_alone_is_changed_for_the_indicator_in_force(database):
+    head, clerk, end = year_with_slots()
+    set_rule(head)
+    written = head.get("setup/texts").form()[1]["covenant"]
+    head.change("setup/texts", {"covenant": written.replace("per: 1", "per: registered", 1)})
+    register(head, clerk, title="Thanh tra", way="higher", target="10", per="10")
+    head.submit("units/a", {"reason": "đổi bước"}, having="reason")
+
+    register(head, clerk, title="", way="", target="", per="20")
+    assert " 9 / 8" in clerk.at(end).fill("a", {"ket-qua-2.1": "12"}).text  # 20 % beyond the target is one step
+
+
+def test_the_office_assigns_a_first_target_without_a_reason(database):
+    head, _clerk, end = year_with_slots()
+    set_rule(head)
+    office = account("thuong-truc", (end.year, "appraiser", "")).at(end.year.rounds.get(kind="targets"))
+
+    assert (
+        "Đã lưu 3 mục"
+        in office.fill("a", {"slot:2.1:title": "Thu", "slot:2.1:way": "higher", "slot:2.1:target": "5"}).text
+    )
+    assert "Ghi lý do" in office.fill("a", {"slot:2.1:target": "6"}).text

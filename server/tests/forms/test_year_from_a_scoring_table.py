@@ -120,7 +120,7 @@ def test_a_count_that_keeps_its_id_and_title_but_not_its_unit_is_asked_about(blo
 
 def test_a_later_covenant_with_task_lists_makes_the_year_one_of_persons(database):
     head = account("thu-ky", (None, "admin", ""))
-    head.submit("/years/new", {"title": "Cụm 1", "edition": "2026", "covenant": upload("Bảng điểm.docx", word_table())})
+    head.open_year("Cụm 1", covenant=upload("Bảng điểm.docx", word_table()))
     Year.objects.update(audience=Audience.SUMMARY)
     assert Year.objects.get().shares_figures
 
@@ -135,7 +135,7 @@ def test_a_later_covenant_with_task_lists_makes_the_year_one_of_persons(database
 def test_open_rows_stay_until_they_are_settled(secretary):
     table = "TT;Nội dung;Điểm\n1;Dự họp;4\n2;Gửi báo cáo;6\n;Tổng cộng;12"
     assert "dòng chưa rõ" in secretary.submit("setup/upload", {"covenant": upload("bang.csv", table)}).text
-    page = secretary.submit("setup/open-rows", {"scale": "10", "row-0": "on", "row-1": "on"})
+    page = secretary.change("setup/open-rows", {"scale": "10", "row-0": "on", "row-1": "on"})
     assert "Tổng điểm chuẩn: 10." in page.text
     assert "dòng chưa rõ" not in page.text
 

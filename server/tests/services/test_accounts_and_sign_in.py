@@ -148,3 +148,58 @@ def test_the_command_sets_a_password(database, monkeypatch):
         call_command("changepassword", "admin")
     call_command("changepassword", "QuanTri")
     assert Person().sign_in("quantri", "câu mới dài hơn").url == "/years"
+
+
+def reset_link(admin, name):
+    (link,) = admin.post("/admin/people", {"account": Member.objects.get(name=name).pk}).secrets().values()
+    return link
+
+
+def test_a_newer_link_or_password_ends_a_link_that_resets_the_password(database):
+    admin = account("quan-tri", (None, "admin", ""))
+    owner = account("can-bo")
+    first, second = reset_link(admin, "can-bo"), reset_link(admin, "can-bo")
+    assert [Person().get(link).status for link in (first, second)] == [404, 200]
+
+    new = dict.fromkeys(("new_password1", "new_password2"), "câu mới dài hơn")
+    owner.submit("/password", {"old_password": PASSWORD, **new})
+    assert Person().get(second).status == 404
+
+
+def test_a_reset_lets_in_whoever_guessed_wrong_too_often(database):
+    admin = account("quan-tri", (None, "admin", ""))
+    account("can-bo")
+    for _ in range(6):
+        page = Person().sign_in("can-bo", "sai")
+    assert "Sai quá nhiều lần" in page.text
+
+    Person().submit(reset_link(admin, "can-bo"), dict.fromkeys(("new_password1", "new_password2"), "câu mới dài hơn"))
+    assert Person().sign_in("can-bo", "câu mới dài hơn").url == "/years"
+
+
+def test_the_links_of_all_units_can_be_made_again(bloc):
+    head = bloc.enter("@head")
+    lost = head.post("members", {"role": "units"}).secrets()
+    assert "để tạo lại" in head.post("members", {"role": "units"}).text
+
+    again = head.post("members", {"role": "units-again"}).secrets()
+    assert [Person().get(links[name]).status for links in (lost, again) for name in lost] == [404] * 3 + [200] * 3
+
+
+def test_a_shared_link_and_the_board_open_in_the_year_that_is_unfinished(bloc):
+    head = bloc.enter("@head")
+    board = account("ban", (None, "board", ""))
+    head.post("next-year")
+
+    def opened():
+        pages = (Person().submit(f"/join/{accounts.link_keys(bloc.year)['xa-a']}", {"person": "x"}), head.get("/"))
+        menus = ["".join(page.main.xpath("//nav[@class='year']/b/text()")) for page in pages]
+        return {menu.split(" · ")[1] for menu in menus} | set(
+            board.get("/board").main.xpath(".//a[@aria-current]/text()")
+        )
+
+    assert opened() == {"2026"}
+    head.approve("xa-a", "xa-b", "xa-c")
+    head.publish()
+    head.at(bloc.year.successors.get().final_round()).approve("xa-a")
+    assert opened() == {"2027"}

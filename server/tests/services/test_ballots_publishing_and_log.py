@@ -10,6 +10,7 @@ from django.db import connection
 from covenant_rules_server.models import Figure, Publication, Votes
 from covenant_rules_server.state.facts import TABLES
 
+from ..followers import advice
 from ..people import UNITS, Bloc, Person, account, edit
 
 SECRET = "ghi chú riêng"
@@ -117,7 +118,7 @@ def test_results_are_for_members_until_the_head_says_otherwise(bloc):
         for path in (f"{url}/units/xa-a", "papers?name=giao-uoc.docx", "papers?name=bien-ban.docx")
     ] == [403, 200, 404]
     assert "Hồ sơ" in peer.get(f"{url}/units/xa-b").text
-    bloc.set(rates_persons="on")
+    bloc.set(rates_persons="True")
     assert (opened(stranger), Publication.objects.get().audience) == ([], "members")
     head.post(url, {"audience": "withdrawn"})
     assert (opened(peer), len(opened(head))) == ([], 4)
@@ -218,3 +219,20 @@ def test_a_replaced_publication_leads_to_the_one_in_force(bloc):
     head.approve("xa-a", "xa-b", "xa-c")
     first, second = head.publish().url, head.publish().url
     assert head.get(first).main.xpath(".//a[.='Đã có bản mới hơn.']/@href") == [second]
+
+
+def test_a_second_publication_says_what_it_changes(bloc):
+    head = bloc.enter("@head")
+    head.approve(*UNITS)
+    first = head.publish().url
+    assert "không có gì thay đổi" in head.submit("", having="publish").text
+    assert Publication.objects.count() == 1
+
+    head.submit("votes", {"xa-a:suy-ton": "7"})
+    change = "Xã A: 95 · hạng 1 → 95 · hạng 1 · Cờ thi đua"
+    assert change in head.get().text
+    assert change in head.publish().text
+    assert "Đã có bản mới hơn" in head.get(f"{first}/units/xa-a").text
+
+    head.submit("units/xa-b", {"reason": "xem lại"}, having="reason")
+    assert advice(head) == ("Đang chờ 1 đơn vị nộp phiếu. Phiếu đã trả lại: Xã B.", None)

@@ -77,7 +77,7 @@ def test_last_years_figures_and_awards_go_by_name(bloc, board, folder):
     board.change("setup/awards", {"name": "Bằng khen", "places": "", "earlier": "co"})
     assert year.awards() == {"xa-a-2": "bang-khen"}
 
-    board.submit("facts?section=groups", {"groups-group": "Miền núi", "groups-unit": "xa-a"})
+    board.submit("facts?section=groups", {"groups-new_group": "Miền núi", "groups-unit": "xa-a"})
     board.change(page, {"take": "first:", "into": "groups:"})
     assert Snapshot.of(year.round).rules_with_facts.facts()["groups"] == {"xep-hang-nhat": [], "Miền núi": ["xa-a"]}
     assert year.total("phuong-c") == 45
@@ -91,9 +91,9 @@ def test_no_link_opens_what_is_private(bloc, folder):
     other = Bloc.from_folder(folder)
     both = account("kiem-nhiem", (bloc.year, "head", ""), (other.year, "head", "")).at(other.round)
     assert [person.get(page).status for person in (other.enter("@head"), both)] == [404, 200]
-    bloc.set(rates_persons="on")
+    bloc.set(rates_persons="True")
     assert both.get(page).status == 404
-    other.set(rates_persons="on")
+    other.set(rates_persons="True")
     assert both.get(page).status == 200
 
 
@@ -177,3 +177,26 @@ def test_the_classes_of_staff_count_at_the_year_end_only(database, folder):
     bloc.round = bloc.year.rounds.get(kind="midyear")
     bloc.enter("xa-a").fill("xa-a", {"rate": "40", "trees": "1", "plan": "có"})
     assert (bloc.total("xa-a"), totals(head.at(bloc.round))["Xã A"]) == (40, 40)
+
+
+def test_a_second_year_is_published_on_a_replaced_source_only_once_the_head_has_chosen(bloc):
+    head = bloc.enter("@head")
+    publish(head, bloc)
+    head.post("next-year")
+    second = Bloc(bloc.year.successors.get())
+
+    def correct_first_year(votes):
+        head.at(bloc.round).submit("votes", {"xa-a:suy-ton": votes})
+        return head.publish().url.rpartition("/")[2]
+
+    correct_first_year("7")
+    head.at(second.round).approve("xa-a", "xa-b", "xa-c")
+    assert "có bản mới" in head.publish().text
+    key = head.get("setup/links").main.xpath(".//button[@name='source']/@value")
+    head.submit("setup/links", {"source": key}, to="setup/confirm")
+    assert head.publish().url.startswith("/results/")
+
+    newest = correct_first_year("8")
+    assert not head.at(second.round).publish().url.startswith("/results/")
+    head.change("setup/links", {"source:last-year": newest})
+    assert head.publish().url.startswith("/results/")

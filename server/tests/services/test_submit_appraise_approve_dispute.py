@@ -77,6 +77,7 @@ def test_nobody_signs_what_they_did_not_see(bloc):
 
 
 def test_a_dispute_is_open_until_the_appraiser_decides(bloc):
+    bloc.set(own_form_first=None)
     bloc.enter("xa-a").fill("xa-a", then="hand-in")
     peer = bloc.enter("xa-b")
     assert "ghi lý do" in peer.fill("xa-a", {"rate": "no"}).text
@@ -91,7 +92,7 @@ def test_a_dispute_is_open_until_the_appraiser_decides(bloc):
 
 
 def test_a_correction_does_not_end_a_dispute_but_agreement_does(bloc):
-    bloc.set(locks=None)
+    bloc.set(locks=None, own_form_first=None)
     clerk, peer = map(bloc.enter, ("xa-a", "xa-b"))
     clerk.fill("xa-a", then="hand-in")
     stale = peer.fill("xa-a", {"rate": "no"}, "cao")
@@ -268,3 +269,21 @@ def test_a_cut_and_all_that_changed_since_are_marked_until_the_next_confirmation
 
     file = upload("phieu.csv", "unit,measure,value\nxa-b,trees,7\n")
     assert marks_on(appraiser.post("units/xa-b/upload", {"report": file})) == cut | {"trees": "Phải xem lại 7"}
+
+
+def test_a_form_that_is_sent_back_from_two_tabs_keeps_both_reasons(bloc):
+    clerk, head = bloc.enter("xa-a"), bloc.enter("@head")
+    clerk.fill("xa-a", then="hand-in")
+    tabs = [head.get("units/xa-a") for _ in range(2)]
+    for tab, reason in zip(tabs, ("thiếu sổ", "sai số cây"), strict=True):
+        head.submit(tab, {"reason": reason}, having="reason")
+
+    assert "thiếu sổ; sai số cây" in clerk.get("units/xa-a").text
+
+
+def test_a_button_is_offered_only_where_it_can_act(bloc):
+    head = bloc.enter("@head")
+    assert "Không có phiếu nào được chọn" in head.approve().text
+    head.approve("xa-a")
+    offered = ["Trả lại phiếu" in person.get("units/xa-a").text for person in (head, bloc.enter("@appraiser"))]
+    assert offered == [True, False]

@@ -1,15 +1,17 @@
 """Each rule of who sees what, against the table in the manual, and each place where a page asks for it."""
 
+import covenant_rules as cr
 import pytest
 
 from covenant_rules_server.models import Evidence, Member, Membership, Publication, Role, Round, Year
-from covenant_rules_server.services import accounts
+from covenant_rules_server.services import accounts, folders
 from covenant_rules_server.services.acts import Actor
 from covenant_rules_server.state.permissions import Access
 from covenant_rules_server.state.progress import Progress, Status
 from covenant_rules_server.state.snapshots import Snapshot
 from covenant_rules_server.state.sources import linkable_publications
 
+from ..followers import advice
 from ..pages import text_of
 from ..people import Bloc, Person, account, upload
 from ..sample_years import NAMES, UNITS, open_sample
@@ -45,9 +47,9 @@ RULES = [
     ("takes_part", None, f"{MEMBERS} board", MEMBERS),
     ("is_peer", None, "owner peer", ""),
     ("lists", ("a",), ALL, INSIDE),
-    ("reads", ("a", DRAFT), f"{INSIDE} board", INSIDE),
-    ("reads", ("a", SUBMITTED), f"{INSIDE} board peer", INSIDE),
-    ("reads_evidence", ("a", SUBMITTED), f"{INSIDE} board", INSIDE),
+    ("reads", (Round(), "a", DRAFT), f"{INSIDE} board", INSIDE),
+    ("reads", (Round(), "a", SUBMITTED), f"{INSIDE} board peer", INSIDE),
+    ("reads_evidence", (Round(), "a", SUBMITTED), f"{INSIDE} board", INSIDE),
     ("sends_back", ("a",), f"{OFFICE} assessor", f"{OFFICE} assessor"),
     ("stage_for", ("a",), "owner appraiser assessor", "owner appraiser assessor"),
     ("reads_summary", (FOR_MEMBERS,), f"{MEMBERS} board admin", MEMBERS),
@@ -57,6 +59,10 @@ RULES = [
     ("reads_details", (WITHDRAWN,), OFFICE, OFFICE),
     ("reads_details", (OPEN,), ALL, ALL),
 ]
+
+
+def year_of_units(**settings):
+    return Year(rates_persons=False, own_form_first=False, **settings)
 
 
 def let_in(year, rule, arguments):
@@ -69,11 +75,12 @@ def let_in(year, rule, arguments):
 
 def test_each_rule_lets_in_whom_the_manual_says():
     for rule, arguments, in_bloc, of_persons in RULES:
-        assert let_in(Year(), rule, arguments) == set(in_bloc.split()), rule
-        assert let_in(Year(rates_persons=True), rule, arguments) == set(of_persons.split()), rule
-    assert let_in(Year(peers="nothing"), "is_peer", None) == set()
-    assert "peer" in let_in(Year(peers="evidence"), "reads_evidence", ("a", SUBMITTED)) - let_in(
-        Year(peers="evidence"), "reads_evidence", ("a", DRAFT)
+        assert let_in(year_of_units(), rule, arguments) == set(in_bloc.split()), rule
+        for rates_persons in (True, None):  # a year is private until the head has said whom it rates
+            assert let_in(Year(rates_persons=rates_persons), rule, arguments) == set(of_persons.split()), rule
+    assert let_in(year_of_units(peers="nothing"), "is_peer", None) == set()
+    assert "peer" in let_in(year_of_units(peers="evidence"), "reads_evidence", (Round(), "a", SUBMITTED)) - let_in(
+        year_of_units(peers="evidence"), "reads_evidence", (Round(), "a", DRAFT)
     )
 
 
@@ -236,3 +243,28 @@ def test_what_is_closed_in_a_draft_month(database):
     assert owner.get(f"{published}/units/a").status == 200
     head.post(published, {"audience": "withdrawn"})
     assert owner.get(f"{published}/units/a").status == 403
+
+
+def test_a_unit_sees_the_others_once_it_has_handed_in_or_the_deadline_has_passed(bloc):
+    bloc.enter("xa-a").fill("xa-a", then="hand-in")
+    early, late = bloc.enter("xa-b"), bloc.enter("xa-c")
+    assert [clerk.get("units/xa-a").status for clerk in (early, late)] == [403, 403]
+    assert "95" not in early.get().text
+
+    early.fill("xa-b", then="hand-in")
+    assert [clerk.get("units/xa-a").status for clerk in (early, late)] == [200, 403]
+    bloc.set(**{f"{bloc.round.pk}-due": "2001-01-01"})
+    assert late.get("units/xa-a").status == 200
+
+
+def test_a_folder_of_plain_marks_is_private_until_its_head_says_that_it_rates_units(database, folder):
+    bloc = Bloc(folders.take_folder(cr.load(folder), folder)[0])
+    for unit in ("xa-a", "xa-b"):
+        bloc.enter(unit).fill(unit, then="hand-in")
+    colleague, head = bloc.enter("xa-b"), bloc.enter("@head")
+    assert (colleague.get("units/xa-a").status, "Xã A" in colleague.get().text) == (403, False)
+
+    words, page = advice(head)
+    assert "đơn vị hay cá nhân" in words
+    head.submit(page, {"rates_persons": "False"})
+    assert colleague.get("units/xa-a").status == 200

@@ -15,7 +15,7 @@ from ..slot_years import set_rule, year_with_slots
 
 pytestmark = pytest.mark.slow
 
-NOTICE = "không nhận quy định khen thưởng"
+NOTICE = "không nhận một số quy định"
 CIRCLE = "percent: 25, of: award co, rounding: down, at_least: 2"
 FIXED = "at_most: 2"
 CLASSES = f"""

@@ -8,7 +8,7 @@ import pytest
 
 from covenant_rules_server.models import Year
 
-from ..people import Bloc, account, edit
+from ..people import Bloc, account, edit, upload
 
 pytestmark = pytest.mark.slow
 UNITS = ("xa-a", "xa-b", "xa-c")
@@ -92,3 +92,13 @@ def test_the_summary_has_a_running_movement_and_names_an_unpublished_bloc(bloc, 
     assert "running" in of_movements
     assert "running" not in of_blocs
     assert "6 đơn vị" not in text
+
+
+def test_a_bloc_of_quarters_is_not_called_unpublished_at_mid_year(bloc):
+    bloc.set(**{"add-midyear": "on"})
+    publish_round(bloc, "midyear", bloc.enter("@head"), "200")
+    board = account("ban", (None, "board", ""))
+    board.open_year("Khối quý", covenant=upload("bang.csv", "TT;Nội dung;Điểm\n1;Dự họp;100"), rhythm="q")
+
+    assert "Khối quý" not in paper_text(board, "/board?paper=midyear")
+    assert "Khối quý chấm theo tháng, quý" in board.get("/board?paper=midyear&pressed=1").text

@@ -20,6 +20,7 @@ def warned(page):
 
 
 def test_a_warning_stands_on_the_form_and_its_review_but_not_before_rivals(bloc):
+    bloc.set(own_form_first=None)
     clerk = bloc.enter("xa-a")
     assert "là 0,9 %" in warned(clerk.fill("xa-a", {"rate": "0,9"}))
     assert "“Xã A”" in warned(clerk.get("units/xa-a/review"))

@@ -46,7 +46,7 @@ RIGHTS = [
     ("votes facts", OFFICE, OFFICE),
     ("preview history export", OVERSEERS, OVERSEERS),
     ("members assign", {"head", "admin"}, {"head", "admin"}),
-    ("approve publish next_year remove_year", None, {"head"}),
+    ("approve publish next_year remove_year confirm", None, {"head"}),
     (
         "add_election edit_election add_personal_award setup settings changes add_units add_award remove_award",
         {"head"},
@@ -74,6 +74,7 @@ def test_every_route_has_its_rights():
 @pytest.mark.parametrize("who", sorted(ANYBODY))
 def test_every_address(bloc, folder, who, monkeypatch):
     monkeypatch.setattr("covenant_rules_server.storage.backups.back_up", lambda path: path)  # not within a transaction
+    bloc.set(own_form_first=None)
     typed = {"value:rate": "60", "note:rate": SECRET, "file:rate": upload("a.txt", SECRET)}
     bloc.enter("xa-a").submit("units/xa-a", typed, to="units/xa-a/hand-in")
     number = Evidence.objects.get().pk
@@ -151,7 +152,7 @@ def test_no_unit_reaches_another(bloc):
     ("peers", "statuses"), [("nothing", [403, 403]), ("figures", [200, 403]), ("evidence", [200, 200])]
 )
 def test_each_bloc_chooses_what_peers_see(bloc, peers, statuses):
-    bloc.set(peers=peers)
+    bloc.set(peers=peers, own_form_first=None)
     bloc.enter("xa-a").submit("units/xa-a", {"file:rate": upload("rieng.pdf", "x")}, to="units/xa-a/hand-in")
     pages = [bloc.enter("xa-b").get(path) for path in ("units/xa-a", f"/evidence/{Evidence.objects.get().pk}")]
     assert [page.status for page in pages] == statuses

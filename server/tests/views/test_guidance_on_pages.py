@@ -12,7 +12,6 @@ from covenant_rules_server.advice import explain
 from covenant_rules_server.errors import RefusedError
 from covenant_rules_server.models import Membership, Publication, Sheet, Signature
 from covenant_rules_server.state import results
-from covenant_rules_server.state.facts import lacks_head
 from covenant_rules_server.state.keys import Key, Prefix
 from covenant_rules_server.state.rounds_due import due_round
 from covenant_rules_server.state.snapshots import Snapshot
@@ -137,9 +136,7 @@ def test_facts_offer_only_those_for_whom_they_count_and_the_log_names_them(datab
   - {id: khen, title: Giấy khen, to: people, when: [], quota: {at_most: none}}
 """
     edit(folder / "awards.yaml", "awards:\n", awards)
-    edit(
-        folder / "awards.yaml", "facts:\n", "facts:\n  people: []\n  proposed: {co: [xa-b]}\n  groups: {dan-dau: []}\n"
-    )
+    edit(folder / "awards.yaml", "facts:\n", "facts:\n  people: []\n  proposed: {khen: []}\n  groups: {dan-dau: []}\n")
     head = Bloc.from_folder(folder).enter("@head")
 
     def offered(section, column):
@@ -160,7 +157,7 @@ def test_facts_offer_only_those_for_whom_they_count_and_the_log_names_them(datab
     assert offered("violations", "unit") == [*UNITS, "le-an", "le-binh"]
     assert (offered("proposed", "award"), offered("proposed", "unit")) == (["khen"], ["le-an", "le-binh"])
     assert "Đã lưu" not in add("proposed", award="khen", unit="xa-a").text
-    assert "Cờ thi đuaXã B" in add("proposed", award="khen", unit="le-an").text
+    assert "Giấy khenLê An" in add("proposed", award="khen", unit="le-an").text
     add("groups", group="dan-dau", unit="le-an")
     head.post("facts?section=people", head.get("facts?section=people").form("people-unit")[1] | {"remove": "1"})
     log = head.get("history").text
@@ -433,34 +430,8 @@ def test_a_juror_reads_the_rule_of_a_mark_once(database):
     assert [len(field(page, f"{unit}/mark-a").find_class("how")) for unit in "bc"] == [1, 0]
 
 
-def leads_to_groups(page):
-    return bool(page.main.xpath(".//*[@id='publish']//a[contains(@href, 'section=groups')]"))
-
-
-@pytest.mark.slow
-@pytest.mark.parametrize("group", ["dung-dau", "to-chuc-tot"])
-def test_the_decrees_year_end_leads_to_the_groups_until_a_head_is_listed(database, group):
-    head = account("thu-ky", (None, "admin", ""))
-    bloc = head.open_year("Sở A", starter="nghi-dinh-335", edition="2021")
-    head.change("setup/units", {"names": "A", "post": "lanh-dao"})
-    head.fill("a", {"points:1": "30", "points:2": "68"}, "Theo biên bản")
-    assert not leads_to_groups(head.get())  # nothing can be published yet
-
-    head.approve("a")
-    head.submit("facts?section=groups", {"groups-group": "lanh-dao", "groups-unit": "a"})
-    assert leads_to_groups(head.get())
-    assert not leads_to_groups(head.get(f"/rounds/{bloc.year.rounds.get(period='t1').pk}/"))
-
-    head.submit("facts?section=groups", {"groups-group": group, "groups-unit": "a"})
-    assert not leads_to_groups(head.get())
-
-
-def test_other_rules_than_the_decrees_need_no_head():
-    assert not lacks_head({"dan-dau": []})
-
-
 def test_a_condition_on_one_posts_part_gets_advice_for_both_meanings():
     values = {name: cr.Text.same(text) for name, text in {"who": "An", "title": "Lãnh đạo", "node": "2.2"}.items()}
-    advice = explain([cr.Diagnostic("W695", values=values)], names={"2.2": values["title"]})
+    advice = explain([cr.Diagnostic("E600", values=values)], names={"2.2": values["title"]})
     assert advice.startswith("Vị trí của An không có “Lãnh đạo”, nên")
     assert all(words in advice for words in ("“Nhóm”", "“Toàn văn (YAML)”", "“all: [", "“any: ["))

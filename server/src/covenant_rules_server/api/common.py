@@ -122,7 +122,7 @@ def make_api(description: str = "", **options: Any) -> NinjaAPI:
     description = f"{HOW_TO_CALL} {description}".strip()
     api = NinjaAPI(title="covenant-rules", description=description, default_router=Router(by_alias=True), **options)
     api.add_exception_handler(cr.CovenantError, _refused)
-    api.add_exception_handler(AuthenticationError, _unauthorised)
+    api.add_exception_handler(AuthenticationError, unauthorised)
     api.add_exception_handler(ValidationError, _misshapen)
     for error in (RawPostDataException, HttpError):
         api.add_exception_handler(error, _unreadable)
@@ -158,7 +158,8 @@ def _refused(request: HttpRequest, error: Any) -> HttpResponse:
     return _unprocessable([diagnostic.to_dict() for diagnostic in error.diagnostics])
 
 
-def _unauthorised(request: HttpRequest, error: Any) -> HttpResponse:
+def unauthorised(request: HttpRequest, error: Any = None) -> HttpResponse:
+    """Answer a request that lacks a valid token."""
     status = HTTPStatus.UNAUTHORIZED
     return JsonResponse({"detail": status.phrase}, status=status, headers={"WWW-Authenticate": "Bearer"})
 

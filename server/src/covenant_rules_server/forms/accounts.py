@@ -19,6 +19,7 @@ from covenant_rules_server.wording import spoken
 AT_ONE_ADDRESS = Throttle("sign-in", 5, 15 * 60)
 AT_ALL_ADDRESSES = Throttle("sign-in-anywhere", 50, 15 * 60)
 EVERY_UNIT = "units"
+EVERY_UNIT_AGAIN = "units-again"
 
 
 class SignInForm(AuthenticationForm):
@@ -34,15 +35,17 @@ class SignInForm(AuthenticationForm):
         """Refuse too many attempts before the password is looked at.
 
         Attempts at one name are counted twice: from this IP address, and from all addresses together.
+        They count against its present password, so a reset lets its owner in at once.
         """
         name = self.cleaned_data.get("username")
-        attempt = (name, self.request and self.request.META.get("REMOTE_ADDR"))
-        if not (AT_ONE_ADDRESS.allows(attempt) and AT_ALL_ADDRESSES.allows(name)):
+        account = (name, Member.objects.filter(name=name or "").values_list("password", flat=True).first())
+        attempt = (account, self.request and self.request.META.get("REMOTE_ADDR"))
+        if not (AT_ONE_ADDRESS.allows(attempt) and AT_ALL_ADDRESSES.allows(account)):
             raise forms.ValidationError(_("Sai quá nhiều lần. Xin thử lại sau 15 phút."))
         cleaned = super().clean()
         if self.get_user():  # the password was right
             AT_ONE_ADDRESS.reset(attempt)
-            AT_ALL_ADDRESSES.reset(name)
+            AT_ALL_ADDRESSES.reset(account)
         return cleaned
 
 
@@ -92,7 +95,7 @@ class JoinForm(forms.Form):
 class InvitationForm(forms.Form):
     """Whom to invite: to a role in a year with these *units*, or, if they are None, to one in the installation.
 
-    A choice is a role, `unit:ID` for the account of one unit, or `EVERY_UNIT`.
+    A choice is a role, `unit:ID` for the account of one unit, `EVERY_UNIT` or `EVERY_UNIT_AGAIN`.
     """
 
     def __init__(self, data: Any, units: Mapping[str, cr.Text] | None, *, rates_persons: bool = False) -> None:
@@ -103,6 +106,7 @@ class InvitationForm(forms.Form):
             choices.insert(0, (Role.ASSESSOR.value, Role.ASSESSOR.label))
         if units:
             choices.insert(0, (EVERY_UNIT, _("Mọi đơn vị chưa có người và chưa được mời")))
+            choices.insert(1, (EVERY_UNIT_AGAIN, _("Mọi đơn vị chưa có người; lời mời cũ hết hiệu lực")))
             choices += [(f"{Role.UNIT}:{unit}", spoken(title)) for unit, title in units.items()]
         self.fields["role"] = forms.ChoiceField(label=_("Mời ai"), choices=choices)
 

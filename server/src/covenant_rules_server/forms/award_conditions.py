@@ -65,7 +65,10 @@ class AwardConditions:
             is_untouched = (typed[name] or None) == (field.initial or None)  # "", False and None all mean empty
             if is_untouched:
                 continue
-            replace_condition(self.award, self.shown.get(name), self._condition(name, typed[name]))
+            old = self.shown.get(name)
+            if name == "class" and old is None:  # a list of classes that the field cannot show gives way too
+                old = next((stored for stored in conditions_of(self.award) if _lists_classes(stored)), None)
+            replace_condition(self.award, old, self._condition(name, typed[name]))
             # These two conditions read facts of the year, so the policy needs a place for those, even an empty one.
             if name == "clean_record":
                 policy.setdefault("facts", {}).setdefault("violations", [])
@@ -109,6 +112,11 @@ def replace_condition(award: dict[str, Any], old: Condition | None, new: Conditi
     position = conditions.index(old) if old else len(conditions)
     conditions[position : position + 1] = [new] if new else []
     award["when"] = conditions
+
+
+def _lists_classes(condition: Condition) -> bool:
+    of_unit = condition["unit"] if isinstance(condition.get("unit"), dict) else condition
+    return of_unit.keys() == {"class"}
 
 
 def _choice(label: Any, titles: Mapping[str, Any]) -> forms.Field:

@@ -10,6 +10,7 @@ from fractions import Fraction
 from itertools import pairwise
 from typing import Any
 
+import covenant_rules as cr
 from attrs import evolve, frozen
 from django import forms
 from django.utils.translation import gettext_lazy as _
@@ -17,6 +18,8 @@ from django.utils.translation import gettext_lazy as _
 from covenant_rules_server.forms.drafts import DraftForm, new_id, put, retitled, vietnamese
 from covenant_rules_server.forms.fields import AMOUNT, PERCENT, ValueField, stored_number
 from covenant_rules_server.services.editions import Draft
+from covenant_rules_server.state.rules import Rules, as_list
+from covenant_rules_server.wording import points
 
 MIN_ROWS = 5
 NO_VIOLATION = {"not": {"violation": "any"}}
@@ -70,6 +73,7 @@ class ClassesForm(DraftForm):
         entries = [row.entry for row in rows]
         if self.has_changed():  # an untouched save must add nothing to the policy
             self._set_fallbacks(entries)
+        _follow_classes(self.policy.get("awards") or [], [row.entry["id"] for row in self.stored], rows)
         put(self.policy, "classes", entries)
         return self.with_policy(self.policy)
 
@@ -84,7 +88,11 @@ class ClassesForm(DraftForm):
                 raise forms.ValidationError({f"name-{position}": _("Xin ghi tên của loại này.")})
             return None
         self._write_class(entry, typed, changed)
-        return evolve(row, least=Fraction(typed["least"]) if typed["least"] else None)
+        least = Fraction(typed["least"]) if typed["least"] else None
+        if least and "least" in changed and (highest := _highest_total(self.draft.rules)) and least > highest:
+            message = _("Không ai đạt được mức này: tổng điểm cao nhất là {}.")
+            raise forms.ValidationError({f"least-{position}": message.format(points(highest))})
+        return evolve(row, least=least)
 
     def _write_class(self, entry: dict[str, Any], typed: dict[str, Any], changed: set[str]) -> None:
         """Write the *changed* ones of a row's *typed* fields into the *entry* of its class."""
@@ -118,6 +126,39 @@ class ClassesForm(DraftForm):
             self.policy.pop("vetoed", None)
         elif self.policy.get("vetoed") not in fallbacks:
             self.policy["vetoed"] = "none"
+
+
+def _follow_classes(awards: list[dict[str, Any]], old_ids: list[str], rows: list[ClassRow]) -> None:
+    """Keep the meaning of each condition “this class or better”, which is written as a list of the best classes."""
+    new_ids = [row.entry["id"] for row in rows]
+    for award in awards:
+        written = award.get("when") or []
+        for condition in [written] if isinstance(written, dict) else written:
+            of_unit = condition["unit"] if isinstance(condition.get("unit"), dict) else condition
+            named = set(as_list(of_unit.get("class")))
+            is_or_better = named == set(old_ids[: len(named)])
+            if is_or_better and new_ids != old_ids and named.intersection(new_ids):
+                lowest = max(map(new_ids.index, named.intersection(new_ids)))
+                of_unit["class"] = new_ids[: lowest + 1]
+
+
+def _highest_total(rules: Rules) -> Fraction | None:
+    """Return the most that a unit can earn, with its bonuses; None if that is unlimited or up to its own indicators."""
+    if any(criterion.slot for criterion in rules.bloc.covenant.criteria):
+        return None
+    sample = {"covenant": rules.bloc.covenant.id, "units": [{"unit": "sample", "title": "sample"}]}
+    try:
+        bloc = cr.load(_all_pending(rules.definition("covenant")), registrations=sample)
+    except cr.CovenantError:  # such as marks by units that the sample lacks
+        return None
+    return cr.score_unit(bloc, "sample").total.high
+
+
+def _all_pending(written: Any) -> Any:
+    """Return a copy of a covenant in which every missing figure leaves the points a range."""
+    if isinstance(written, dict):
+        return {key: "pending" if key == "when_missing" else _all_pending(value) for key, value in written.items()}
+    return [_all_pending(member) for member in written] if isinstance(written, list) else written
 
 
 def _set_quota(entry: dict[str, Any], percent: str) -> None:

@@ -18,9 +18,10 @@ from django.utils.safestring import SafeString
 from django.utils.translation import gettext_lazy as _
 
 from covenant_rules_server.forms.drafts import new_id
-from covenant_rules_server.forms.fields import AMOUNT, COUNT, DayInput, ValueField, choices_of
+from covenant_rules_server.forms.fields import AMOUNT, COUNT, DayField, ValueField, choices_of
 from covenant_rules_server.state.differences import describe, titles_of
 from covenant_rules_server.state.facts import (
+    HEADS_BY_CLASS,
     TABLES,
     VIOLATION_WORDS,
     Row,
@@ -31,7 +32,7 @@ from covenant_rules_server.state.facts import (
     values_under,
     violation_kinds,
 )
-from covenant_rules_server.state.rules import MOVE_UP, MOVING_KEYS, Rules
+from covenant_rules_server.state.rules import MOVE_UP, MOVING_KEYS, Rules, as_list
 from covenant_rules_server.wording import spoken
 
 TOTALS = {
@@ -194,20 +195,6 @@ class SuggestingInput(forms.TextInput):
         )
 
 
-class GroupField(ValueField):
-    """One of the *groups* by its title or id, or a new one."""
-
-    def __init__(self, groups: Iterable[str]) -> None:
-        self.choices = {group: group_title(group) for group in groups}
-        titles = self.choices.values()
-        super().__init__(label=_("Nhóm"), required=True, help_text="; ".join(titles), widget=SuggestingInput(titles))
-
-    def to_python(self, value: Any) -> str:
-        """Return the id of the group whose title was typed, or else the typed text."""
-        text = super().to_python(value)
-        return next((group for group, title in self.choices.items() if title.casefold() == text.casefold()), text)
-
-
 class FactForm(forms.Form):
     """A new row of one section of facts."""
 
@@ -222,6 +209,9 @@ class FactForm(forms.Form):
         if name == "decided":  # a decision names an award or a class, so neither field is required
             self.fields["award"].required = False
             self.fields["class"].required = False
+        if name == "groups":
+            self.fields["new_group"] = ValueField(label=_("Hoặc tên nhóm mới"), max_length=200)
+            self.order_fields(["group", "new_group"])
         self.taken_ids = candidates(rules)
         self.rules = rules
         # When a unit withdraws or is disqualified, do those below it move up? Ask if the policy does not say, and
@@ -250,6 +240,8 @@ class FactForm(forms.Form):
         # A meeting's decision is about either an award or a class.
         if self.prefix == "decided" and not self.errors and bool(typed["award"]) == bool(typed["class"]):
             self.add_error("award", _("Chọn một danh hiệu hoặc một mức xếp loại, không chọn cả hai."))
+        if self.prefix == "groups" and not self.errors:
+            self._clean_group()
         if self.is_unused:  # it is a violation, and no class or award has a condition about violations
             raise forms.ValidationError(
                 _(
@@ -257,6 +249,25 @@ class FactForm(forms.Form):
                     "Ở Thiết lập, Trưởng khối đặt điều kiện ấy cho xếp loại hoặc khen thưởng."
                 )
             )
+
+    def _clean_group(self) -> None:
+        """Take the chosen group or the new one, and refuse a head under two classes of the agency."""
+        typed = self.cleaned_data
+        new_group = typed.pop("new_group")
+        if bool(typed["group"]) == bool(new_group):
+            raise forms.ValidationError({"group": _("Chọn một nhóm, hoặc chỉ ghi tên nhóm mới.")})
+        stored = self.stored or {}
+        namesakes = (group for group in stored if group_title(group).casefold() == new_group.casefold())
+        typed["group"] = typed["group"] or next(namesakes, new_group)
+        if typed["group"] in HEADS_BY_CLASS:
+            for other in HEADS_BY_CLASS:
+                if other != typed["group"] and typed["unit"] in as_list(stored.get(other)):
+                    message = _("Người này đã ở nhóm “{}”. Cơ quan chỉ có một xếp loại: hãy gỡ dòng ấy trước.")
+                    raise forms.ValidationError({"group": message.format(group_title(other))})
+
+    def columns(self) -> list[forms.BoundField]:
+        """Return the fields that the table of stored rows has a column for."""
+        return [field for field in self.visible_fields() if field.name in self.table.columns]
 
     def rows(self) -> Iterator[list[str]]:
         """Yield the cells of each stored row for the page, with titles in place of ids."""
@@ -266,7 +277,7 @@ class FactForm(forms.Form):
         if "from" in titles:  # a row that names no award, or `all`, gets the title of the empty choice: “All”
             titles["from"] |= dict.fromkeys((describe(None), "all"), titles["from"][""])
         for row in self.table.rows(self.stored):
-            texts = {field.name: describe(row.get(field.name)) for field in self.visible_fields()}
+            texts = {field.name: describe(row.get(field.name)) for field in self.columns()}
             yield [titles[column].get(text, text) for column, text in texts.items()]
 
     def with_new_row(self) -> Any:
@@ -348,6 +359,7 @@ def _fact_fields(rules: Rules, name: str) -> dict[str, forms.Field]:
     decisions = {decision.id: decision.title for decision in (policy.decisions if policy else ())}
     classes = {rule.id: rule.title for rule in (policy.classes if policy else ())}
     reports = {report.id: report.title for report in (policy.due if policy else ())}
+    groups = {"": "", **{group: group_title(group) for group in (policy.year.groups if policy else ())}}
     kinds = _suggested_kinds(rules) if name == "violations" else []
     return {
         "unit": _who_field(rules, name),
@@ -357,11 +369,11 @@ def _fact_fields(rules: Rules, name: str) -> dict[str, forms.Field]:
         "class": forms.ChoiceField(label=_("Xếp loại"), choices=choices_of(classes)),
         "report": forms.ChoiceField(label=_("Báo cáo"), choices=choices_of(reports)),
         "leader": forms.ChoiceField(label=_("Là lãnh đạo"), choices=(("false", _("không")), ("true", _("có")))),
-        "day": forms.DateField(label=_("Ngày"), widget=DayInput()),
+        "day": DayField(label=_("Ngày")),
         "kind": ValueField(
             label=_("Loại vi phạm"), required=True, help_text=", ".join(kinds), widget=SuggestingInput(kinds)
         ),
-        "group": GroupField(policy.year.groups if policy else ()),
+        "group": forms.ChoiceField(label=_("Nhóm"), choices=groups, required=False),
         "person": forms.SlugField(required=False, widget=forms.HiddenInput),
         "title": ValueField(label=_("Họ và tên"), required=True),
         "because": ValueField(label=_("Lý do"), required=True, help_text=READERS),

@@ -9,13 +9,14 @@ from __future__ import annotations
 
 import re
 from collections.abc import Mapping
+from datetime import date
 from decimal import Decimal
 from fractions import Fraction
 from typing import Any
 
 import covenant_rules as cr
 from django import forms
-from django.utils.translation import gettext as _
+from django.utils.translation import gettext_lazy as _
 
 from covenant_rules_server.advice import explain, explain_cause
 from covenant_rules_server.state.reports import MAX_NOTE
@@ -27,6 +28,7 @@ PERCENT = cr.Quantity("percent", low=0, high=100, decimals=None)
 THOUSANDS = re.compile(r"(-?[1-9][0-9]{0,2})\.([0-9]{3})([^0-9]*)")  # `1.200`, perhaps with a unit after it
 THREE_DECIMALS = re.compile(r"(-?[1-9][0-9]{0,2}),([0-9]{3})([^0-9]*)")  # `95,125`, likewise
 READ_AS_DECIMAL = "W164"
+FIRST_YEAR = 1900
 GROUP = 3  # digits between two separators of thousands
 
 
@@ -138,6 +140,18 @@ class DayInput(forms.DateInput):
         super().__init__(format="%Y-%m-%d")
 
 
+class DayField(forms.DateField):
+    """A day. A browser's picker turns a typed `27` into the year 0027, so that is refused."""
+
+    widget = DayInput
+
+    def validate(self, value: date | None) -> None:
+        """Refuse a year that cannot be meant."""
+        super().validate(value)
+        if value and value.year < FIRST_YEAR:
+            raise forms.ValidationError(_("Xem lại năm của ngày này: ghi đủ bốn chữ số, ví dụ 2027."))
+
+
 def choices_of(titles: Mapping[Any, cr.Text], blank: object = "") -> list[tuple[str, Any]]:
     """Return the options of a list that starts with no choice."""
     return [("", blank), *((name, spoken(title)) for name, title in titles.items())]
@@ -157,3 +171,14 @@ def stored_number(value: Fraction | None) -> str:
     '2.5'
     """
     return "" if value is None else f"{Decimal(value.numerator) / value.denominator:f}"
+
+
+def rated_field() -> forms.Field:
+    """Return the choice between rating units and rating persons, which starts unanswered."""
+    choices = {
+        "": "",
+        "False": _("Các đơn vị: xem được số liệu của nhau"),
+        "True": _("Các cá nhân: mỗi người chỉ thấy kết quả của mình"),
+    }
+    widget = forms.Select({"required": True}, choices=choices.items())
+    return forms.NullBooleanField(label=_("Năm này chấm điểm"), widget=widget, required=False)

@@ -54,8 +54,10 @@ def _add_if_valid(covenant: dict[str, Any], content: dict[str, Any], path: str, 
         setting = {"limits": content.get("limits", {}) | setting}
     contents = [other | setting if other is content else other for other in covenant["contents"]]
     try:
-        without_references(covenant | {"contents": contents})  # loads it, only to see whether it is valid
+        refusals = without_references(covenant | {"contents": contents}).refusals
     except cr.CovenantError:
+        return False
+    if refusals:
         return False
     content.update(setting)
     return True

@@ -17,7 +17,8 @@ from covenant_rules_server.forms.drafts import DraftForm
 from covenant_rules_server.models import Publication, Year
 from covenant_rules_server.services.editions import Draft
 from covenant_rules_server.state.facts import group_title
-from covenant_rules_server.state.rules import as_list, load_rules, recorded_standings, used_sources
+from covenant_rules_server.state.preconditions import unconfirmed_sources
+from covenant_rules_server.state.rules import as_list, recorded_standings, used_sources
 from covenant_rules_server.state.sources import newer_publications, publication_title, record_text
 from covenant_rules_server.state.unranked import follow_blocs
 from covenant_rules_server.wording import spoken
@@ -59,7 +60,7 @@ class LinkingForm(DraftForm):
         # A part with the same values is not written again, so that it keeps its text and comments.
         changed = {name: part for name, part in parts.items() if part != rules.definition(name)}
         records = {name: record for name, record in self.records.items() if name in used}
-        return evolve(self.draft, rules=load_rules(rules.texts | changed, records))
+        return evolve(self.draft, rules=rules.edited(rules.texts | changed, records))
 
 
 class LinksForm(LinkingForm):
@@ -78,6 +79,7 @@ class LinksForm(LinkingForm):
         """
         rules = self.draft.rules
         self.offered = {number: publication_title(published) for number, published in self.publications.items()}
+        self.unconfirmed = unconfirmed_sources(self.year, rules)
         newer = newer_publications(self.year, rules, self.publications)
         for name, label in rules.source_labels.items():
             self.fields[f"source:{name}"] = forms.ChoiceField(
@@ -114,7 +116,8 @@ class LinksForm(LinkingForm):
                 measure, _at, period = name.partition("@")  # `rate@q1` is a figure of one period
                 title = group_title(name) if section == "groups" else spoken(bloc.covenant.measures[measure].title)
                 origins = "; ".join(labels[source] for source in as_list(link["from"]))
-                yield f"{section}:{name}", f"{title} {period} ← {origins}"
+                when = spoken(self.draft.rules.names.get(period, period))
+                yield f"{section}:{name}", f"{title} {when} ← {origins}"
 
 
 def all_links(links: Mapping[str, Any]) -> Iterator[dict[str, Any]]:

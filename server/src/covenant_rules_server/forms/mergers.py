@@ -6,6 +6,7 @@ their entries and stand under its `merged_from`, with a `share` if only part of 
 
 from __future__ import annotations
 
+from collections.abc import Mapping
 from typing import Any
 
 from django import forms
@@ -14,25 +15,34 @@ from django.utils.translation import gettext_lazy as _
 from covenant_rules_server.forms.drafts import put
 from covenant_rules_server.forms.fields import PERCENT, ValueField
 from covenant_rules_server.forms.units import RegistrationForm
+from covenant_rules_server.models import Year
 from covenant_rules_server.services.editions import Draft
+from covenant_rules_server.state.answers import FINAL
+from covenant_rules_server.state.keys import Key
+from covenant_rules_server.state.mergers import BeforeMerger, with_unit_restored
+from covenant_rules_server.state.rules import Rules
+from covenant_rules_server.state.snapshots import Snapshot
 from covenant_rules_server.wording import both_languages, labels, spoken
 
-MERGES = ("sum", "mean", "maximum", "minimum")
-IN_WORDS = ("yes_no", "level", "date")
+EXTREMES = ("maximum", "minimum")
+MERGES = ("sum", "mean", *EXTREMES)
+IN_WORDS = ("yes_no", "level", "date")  # these have no sum or mean
 
 
 class MergerForm(RegistrationForm):
     """The predecessors of one unit. They keep their ids, and so their forms, figures and people."""
 
     intro = _(
-        "Đơn vị cũ giữ phiếu và số liệu của mình nhưng không còn được xếp hạng. "
-        "Chỉ tiêu, vi phạm và phiếu bầu của đơn vị cũ được bỏ: nếu cần, ghi lại cho đơn vị mới. "
+        "Đơn vị cũ giữ phiếu và số liệu của mình nhưng không còn được xếp hạng; cá nhân của nó chuyển sang đơn vị mới. "
+        "Chỉ tiêu, vi phạm và phiếu bầu của đơn vị cũ không chuyển theo, và trở lại nếu thôi sáp nhập. "
         "Số nào đơn vị mới tự ghi thì được tính thay cho số gộp."
     )
 
     def add_fields(self) -> None:
         """Add a row for each other unit, and a list for each measure that can be put together."""
         self.title = _("Sáp nhập vào {}").format(spoken(self.registration.title))
+        self.awards = self.draft.rules.definition("awards")
+        self.links = self.draft.rules.definition("links")
         self._add_former_units()
         self._add_measures()
 
@@ -56,23 +66,20 @@ class MergerForm(RegistrationForm):
     def _add_measures(self) -> None:
         """Ask for each measure how the former units' figures make the successor's: as a sum, a mean and so on.
 
-        Only numbers that units report themselves are asked about, so no juror's mark and no computed measure.
+        Only figures that units report themselves are asked about, so no juror's mark and no computed measure.
         """
         self.covenant = self.draft.rules.definition("covenant")
         declared = {**(self.covenant.get("measures") or {}), **(self.registrations.get("measures") or {})}
         self.measures = {
             f"merge:{name}": measure
             for name, measure in declared.items()
-            if "unit" in measure and measure["unit"] not in IN_WORDS and not measure.keys() & {"juror", "rule"}
+            if "unit" in measure and not measure.keys() & {"juror", "rule"}
         }
         self.add_section(
             _("Cách gộp số liệu, chung cho mọi lần sáp nhập của khối"),
             {
                 name: forms.ChoiceField(
-                    label=spoken(measure["title"]),
-                    choices={"": _("Đơn vị mới tự báo cáo"), **labels("merge", *MERGES)},
-                    required=False,
-                    initial=measure.get("merge"),
+                    label=spoken(measure["title"]), choices=_ways(measure), required=False, initial=measure.get("merge")
                 )
                 for name, measure in self.measures.items()
             },
@@ -84,7 +91,30 @@ class MergerForm(RegistrationForm):
             put(measure, "merge", self.cleaned_data[name])
         are_units_changed = bool(set(self.changed_data) - self.measures.keys())
         units = self._merged_entries() if are_units_changed else self.registrations["units"]
-        return self.with_units(units, covenant=self.covenant)
+        self._check_own_figures()
+        return self.with_units(units, covenant=self.covenant, awards=self.awards, links=self.links)
+
+    def _check_own_figures(self) -> None:
+        """Refuse a new way of merging a figure that the successor has reported too, since only its own would count."""
+        now = Snapshot.of(Year.objects.get(sheet=self.draft.sheet).final_round())
+
+        def reported(unit: str) -> set[str]:
+            return {key for key, answer in now.answers(unit).at(FINAL).items() if answer.value}
+
+        message = _(
+            "{} đã ghi số liệu này, nên số của đơn vị cũ sẽ không được gộp. Muốn gộp cả hai, hãy thêm một đơn vị mới "
+            "rồi sáp nhập cả hai vào đó. Nếu số đã ghi là số chung, chọn “Đơn vị mới tự báo cáo”."
+        )
+        own = reported(self.registration.unit)
+        problems = {}
+        for former in self.entry.get("merged_from") or []:
+            for key in own & reported(former):
+                name = f"merge:{Key.parse(key).stem}"
+                is_new = name in self.changed_data or former not in self.registration.merged_from
+                if is_new and self.cleaned_data.get(name):
+                    problems[name] = message.format(spoken(self.registration.title))
+        if problems:
+            raise forms.ValidationError(problems)
 
     def _merged_entries(self) -> list[dict[str, Any]]:
         """Return the entries of all units after the merger; a predecessor that was unticked gets its own back."""
@@ -105,5 +135,44 @@ class MergerForm(RegistrationForm):
         # An unticked predecessor needs an entry again, unless a part of it still belongs to another successor.
         placed = {unit for other in units for unit in (other["unit"], *(other.get("merged_from") or []))}
         released = [unit for unit in self.registration.merged_from if unit not in placed]
-        units += [{"unit": unit, "title": both_languages(titles[unit])} for unit in released]
-        return units
+        return [*units, *map(self._restore, released)]
+
+    def _restore(self, unit: str) -> dict[str, Any]:
+        """Return the entry that a *unit* had before its merger, and put its facts and matches back."""
+        rules = self.draft.rules
+        bare_entry = {"unit": unit, "title": both_languages(rules.titles[unit])}
+        before = BeforeMerger.of(self.draft.sheet, unit)
+        if before is None:
+            return bare_entry
+        if self.awards.get("facts"):
+            self.awards["facts"] = with_unit_restored(self.awards["facts"], before.rules.facts(), unit)
+        for name, source in before.rules.definition("links").get("sources", {}).items():
+            if unit in source.get("match", {}) and name in self.links.get("sources", {}):
+                self.links["sources"][name].setdefault("match", {})[unit] = source["match"][unit]
+        entry = next(entry for entry in before.rules.registrations_with([unit])["units"] if entry["unit"] == unit)
+        if _criteria(before.rules) == _criteria(rules):
+            return dict(entry)
+        # Its targets stand under the numbers of criteria, which may mean others by now.
+        if entry.keys() & {"targets", "slots"}:
+            notice = _("Bảng điểm đã đổi từ lúc sáp nhập, nên {} cần đăng ký lại chỉ tiêu.")
+            self.notices.append(notice.format(spoken(rules.titles[unit])))
+        return {key: value for key, value in entry.items() if key not in ("targets", "slots", "signed")}
+
+
+def _criteria(rules: Rules) -> list[Any]:
+    """Return what each target of a covenant is for, and each slot."""
+    covenant = rules.definition("covenant")
+    measures = covenant.get("measures") or {}
+    titles = {name: measure.get("title") for name, measure in measures.items() if "juror" not in measure}
+    criteria = rules.bloc.covenant.criteria
+    return [
+        titles,
+        [(criterion.id, criterion.title, len(list(criterion.lines)), criterion.slot) for criterion in criteria],
+    ]
+
+
+def _ways(measure: Mapping[str, Any]) -> dict[str, Any]:
+    """Return the ways in which the figures of a written *measure* can be put together, with the stored one."""
+    ways = EXTREMES if measure["unit"] in IN_WORDS else MERGES
+    stored = [measure["merge"]] if measure.get("merge") else []
+    return {"": _("Đơn vị mới tự báo cáo"), **labels("merge", *ways, *stored)}

@@ -19,10 +19,10 @@ from django.utils.translation import gettext_lazy as _
 
 from covenant_rules_server.advice import explain
 from covenant_rules_server.forms.drafts import new_id
-from covenant_rules_server.forms.fields import DayInput, ValueField
+from covenant_rules_server.forms.fields import DayField, ValueField, rated_field
 from covenant_rules_server.forms.uploads import TableFields
 from covenant_rules_server.models import Year
-from covenant_rules_server.services.editions import Draft
+from covenant_rules_server.services.editions import Draft, dated_title
 from covenant_rules_server.state.rules import load_rules
 
 PROVINCE = "toan-tinh"
@@ -55,10 +55,7 @@ class NewYearForm(forms.Form):
     def identity(self, rhythm: str) -> dict[str, Any]:
         """Return the keys of the covenant that this form decides: its name, its dates and its periods."""
         edition = self.cleaned_data["edition"]
-        title = self.cleaned_data["title"]
-        if edition not in title:  # papers are headed by the title alone
-            title = {"vi": f"{title} năm {edition}", "en": f"{title}, {edition}"}
-        identity: dict[str, Any] = {"edition": edition, "title": title}
+        identity: dict[str, Any] = {"edition": edition, "title": dated_title(self.cleaned_data["title"], edition)}
         if re.fullmatch("(19|20)[0-9]{2}", edition):  # a calendar year, so its dates are known
             identity["year"] = {"from": date(int(edition), 1, 1), "to": date(int(edition), 12, 31)}
         elif rhythm:  # months and quarters need dates, which only a year of four digits gives
@@ -77,9 +74,9 @@ class TableYearForm(TableFields, NewYearForm):
         required=False,
         help_text=_("Chấm theo tháng, quý thì điểm năm là trung bình các kỳ."),
     )
-    rates_persons = forms.BooleanField(label=_("Đánh giá cá nhân: mỗi người chỉ thấy kết quả của mình"), required=False)
-    first_day = forms.DateField(label=_("Nếu là thi đua theo chuyên đề: từ ngày"), widget=DayInput(), required=False)
-    last_day = forms.DateField(label=_("Nếu là thi đua theo chuyên đề: đến ngày"), widget=DayInput(), required=False)
+    rates_persons = rated_field()
+    first_day = DayField(label=_("Nếu là thi đua theo chuyên đề: từ ngày"), required=False)
+    last_day = DayField(label=_("Nếu là thi đua theo chuyên đề: đến ngày"), required=False)
     field_order = ("title", "edition", "covenant", "rhythm", "rates_persons", "first_day", "last_day")
 
     def read_draft(self) -> Draft:

@@ -9,22 +9,14 @@ from django import forms
 from django.http import Http404
 from django.utils.translation import gettext_lazy as _
 
-from covenant_rules_server.forms.drafts import put
 from covenant_rules_server.forms.units import RegistrationForm
 from covenant_rules_server.services.editions import Draft
-from covenant_rules_server.state.rules import Rules, as_list
+from covenant_rules_server.state.preconditions import FAILING_STAFF, counts_staff, leaders_without_staff
+from covenant_rules_server.state.rules import as_list
 from covenant_rules_server.wording import spoken
 
 STAFF = "cap-duoi"
 FAILING = {"from": STAFF, "take": "points", "period": "each", "is": "< 50", "over": "sum"}  # Decree 335, 15.3 a
-
-
-def counts_staff(rules: Rules) -> bool:
-    """Say whether a year has one list of staff for each superior, or is one of Decree 335, which can have it."""
-    if rules.own_sources:
-        return len(rules.own_sources) == 1
-    covenant = rules.bloc.covenant
-    return covenant.id == "nghi-dinh-335" and bool(covenant.periods) and "failing" in covenant.measures
 
 
 class StaffForm(RegistrationForm):
@@ -42,7 +34,7 @@ class StaffForm(RegistrationForm):
         self.links = rules.definition("links")
         if not rules.own_sources:  # a year of Decree 335 gets its link now: it counts the staff below 50 points
             self.links.setdefault("sources", {})[STAFF] = {"path": "."}
-            self.links.setdefault("figures", {})["failing"] = dict(FAILING)
+            self.links.setdefault("figures", {})[FAILING_STAFF] = dict(FAILING)
         source = next(iter(rules.own_sources), STAFF)
         # The staff of each superior, as a part of `self.links` that `edit` changes in place.
         self.match = self.links["sources"][source].setdefault("match", {})
@@ -52,10 +44,24 @@ class StaffForm(RegistrationForm):
             self.fields[f"staff:{unit}"] = forms.BooleanField(
                 label=spoken(rules.titles[unit]), required=False, initial=unit in staff or staff == ["all"]
             )
+        self.fields["nobody"] = forms.BooleanField(
+            label=_("Không có cấp dưới nào trong danh sách này"),
+            required=False,
+            initial=self.match.get(superior.unit) == [],
+        )
 
     def edit(self) -> Draft:
         """Write the list."""
+        superior = self.registration.unit
+        staff = [unit for unit in self.others if self.cleaned_data[f"staff:{unit}"]]
+        has_nobody = self.cleaned_data["nobody"]
+        is_unanswered = not staff and not has_nobody and superior in leaders_without_staff(self.draft.rules)
+        if is_unanswered or (staff and has_nobody):
+            raise forms.ValidationError({"nobody": _("Đánh dấu các cấp dưới, hoặc chỉ đánh dấu ô này.")})
         if not self.has_changed():
             return self.draft
-        put(self.match, self.registration.unit, [unit for unit in self.others if self.cleaned_data[f"staff:{unit}"]])
+        if staff or has_nobody:
+            self.match[superior] = staff
+        else:
+            self.match.pop(superior, None)
         return self.with_parts(links=self.links)

@@ -13,11 +13,13 @@ from django import forms
 from django.http import Http404
 from django.utils.translation import gettext_lazy as _
 
-from covenant_rules_server.forms.drafts import DraftForm, new_id, put, retitled
-from covenant_rules_server.forms.fields import DayInput, ValueField, keeping_choice
+from covenant_rules_server.forms.drafts import TWICE, DraftForm, new_id, put, retitled
+from covenant_rules_server.forms.fields import DayField, ValueField, keeping_choice
 from covenant_rules_server.forms.pasted_names import name_key, read_names
+from covenant_rules_server.models import Year
 from covenant_rules_server.services.editions import Draft
 from covenant_rules_server.state.facts import rename_units
+from covenant_rules_server.state.mergers import with_people_moved
 from covenant_rules_server.state.rules import Rules, as_list
 from covenant_rules_server.wording import spoken
 
@@ -49,7 +51,7 @@ class PastedUnitsForm(DraftForm):
             raise forms.ValidationError(_("Không thấy tên nào. Xin ghi mỗi dòng một tên."))
         for name in names:
             if name_key(name) in known:
-                raise forms.ValidationError(_("“{}” có hai lần: bỏ bớt, hoặc ghi thêm để phân biệt.").format(name))
+                raise forms.ValidationError(TWICE.format(name))
             known.add(name_key(name))
         return names
 
@@ -80,12 +82,17 @@ class RegistrationForm(DraftForm):
         super().__init__(data, files, draft)
 
     def with_units(self, units: list[dict[str, Any]], **parts: Any) -> Draft:
-        """Return the draft with just these entries of *units*; facts, links and cross-scores forget the others."""
+        """Return the draft with just these entries of *units*; facts, links and cross-scores forget the others.
+
+        The people of a unit that is merged move to its successor.
+        """
         removed = self.entries.keys() - {entry["unit"] for entry in units}
-        awards = self.draft.rules.definition("awards")
+        awards = parts.pop("awards", self.draft.rules.definition("awards"))
         if removed and awards.get("facts"):
-            awards["facts"] = rename_units(awards["facts"], lambda unit: None if unit in removed else unit)
-        links = _links_without(self.draft.rules, removed)
+            successors = {former: entry["unit"] for entry in units for former in entry.get("merged_from") or []}
+            facts = with_people_moved(awards["facts"], successors)
+            awards["facts"] = rename_units(facts, lambda unit: None if unit in removed else unit)
+        links = _links_without(parts.pop("links", self.draft.rules.definition("links")), self.draft.rules, removed)
         registrations = {**self.registrations, "units": units} if units else {}
         covenant = parts.get("covenant") or self.draft.rules.definition("covenant")
         parts["covenant"] = _without_jurors(covenant, removed)
@@ -102,8 +109,8 @@ class UnitForm(RegistrationForm):
     title = _("Sửa đơn vị")
 
     name = ValueField(label=_("Tên"), required=True, max_length=400)
-    first = forms.DateField(label=_("Tham gia từ ngày"), widget=DayInput(), required=False)
-    last = forms.DateField(label=_("Đến ngày"), widget=DayInput(), required=False)
+    first = DayField(label=_("Tham gia từ ngày"), required=False)
+    last = DayField(label=_("Đến ngày"), required=False)
     because = ValueField(label=_("Nếu không xếp hạng, ghi lý do"))
 
     def add_fields(self) -> None:
@@ -124,6 +131,15 @@ class UnitForm(RegistrationForm):
                     required=False,
                 )
         self.fields["remove"] = forms.BooleanField(label=_("Đưa đơn vị này ra khỏi danh sách"), required=False)
+
+    def clean_name(self) -> str:
+        """Refuse another unit's name. Two people may well have the same."""
+        name: str = self.cleaned_data["name"]
+        others = (title.vi for unit, title in self.draft.rules.titles.items() if unit != self.registration.unit)
+        is_taken = "name" in self.changed_data and name_key(name) in map(name_key, others)
+        if is_taken and not Year.objects.get(sheet=self.draft.sheet).rates_persons:
+            raise forms.ValidationError(TWICE.format(name))
+        return name
 
     def edit(self) -> Draft:
         """Change or remove the unit."""
@@ -159,9 +175,8 @@ class UnitForm(RegistrationForm):
         return by_period.get("", by_period)
 
 
-def _links_without(rules: Rules, removed: set[str]) -> dict[str, Any]:
+def _links_without(links: dict[str, Any], rules: Rules, removed: set[str]) -> dict[str, Any]:
     """Return the links without the *removed* units in any source's `match`, which pairs units here with units there."""
-    links = rules.definition("links")
     for name, source in links.get("sources", {}).items():
         match = {unit: others for unit, others in source.get("match", {}).items() if unit not in removed}
         if removed and name in rules.own_sources:  # the source is this year, so they also leave each superior's staff

@@ -131,6 +131,9 @@ class UploadForm(TableFields, DraftForm):
 
     def add_fields(self) -> None:
         """Make every file optional."""
+        self.replaces_table = "covenant" in self.files
+        if self.draft.proposal:
+            self.intro = _("Có bản sửa đang chờ. Bảng mới sẽ thay những chỗ sửa tiêu chí trong bản ấy.")
         self.fields["covenant"].required = False
 
     def edit(self) -> Draft:

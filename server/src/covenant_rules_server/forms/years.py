@@ -3,13 +3,14 @@
 from __future__ import annotations
 
 from collections.abc import Mapping
+from itertools import combinations
 from typing import Any
 
 import covenant_rules as cr
 from django import forms
 from django.utils.translation import gettext_lazy as _
 
-from covenant_rules_server.forms.fields import DayInput, ValueField, choices_of
+from covenant_rules_server.forms.fields import DayField, ValueField, choices_of, rated_field
 from covenant_rules_server.models import Audience, Round, Year
 from covenant_rules_server.state.log import KINDS
 
@@ -44,9 +45,11 @@ class ChangesOnlyForm(forms.ModelForm):  # type: ignore[type-arg]
 class YearForm(ChangesOnlyForm):
     """Who sees what, which rounds to add, and what the papers say of the office."""
 
+    rates_persons = rated_field()
+
     class Meta:
         model = Year
-        fields = ("title", "peers", "rates_persons", "locks", "audience")
+        fields = ("title", "rates_persons", "peers", "own_form_first", "locks", "audience")
 
     def __init__(self, data: Any, year: Year, missing_rounds: list[Round.Kind]) -> None:
         super().__init__(data, instance=year)
@@ -62,6 +65,14 @@ class YearForm(ChangesOnlyForm):
             stored = year.office.get(person, {}) if person else year.office
             self.fields[name] = ValueField(label=label, initial=stored.get(key), max_length=200)
         self.remember_shown_values()
+
+    def clean_title(self) -> str:
+        """Refuse the name of another bloc of the same year."""
+        title: str = self.cleaned_data["title"]
+        others = Year.objects.filter(title=title, edition=self.instance.edition).exclude(pk=self.instance.pk)
+        if "title" in self.changed_data and others.exists():
+            raise forms.ValidationError(_("Năm này đã có khối cùng tên: mở khối ấy, hoặc đặt tên khác."))
+        return title
 
     def new_rounds(self) -> list[str]:
         """Return the kinds of rounds to add."""
@@ -85,7 +96,7 @@ class RoundForm(ChangesOnlyForm):
     class Meta:
         model = Round
         fields = ("opens", "due", "disputes_until")
-        widgets = {name: DayInput() for name in fields}
+        field_classes = dict.fromkeys(fields, DayField)
 
     def __init__(self, data: Any, **options: Any) -> None:
         super().__init__(data, **options)
@@ -101,13 +112,27 @@ class RoundForm(ChangesOnlyForm):
             raise forms.ValidationError(_("Ngày mở, hạn nộp và hạn cho ý kiến phải theo thứ tự."))
 
 
+def check_deadlines(round_forms: list[RoundForm]) -> None:
+    """Add an error to each valid form whose new deadline is out of order with that of another round."""
+    dated = [
+        form for form in round_forms if form.is_valid() and form.instance.due and not form.cleaned_data.get("remove")
+    ]
+    for earlier, later in combinations(dated, 2):
+        # Targets may well be due after the first month is.
+        are_unrelated = earlier.instance.kind == Round.Kind.TARGETS and later.instance.period
+        changed = [form for form in (later, earlier) if "due" in form.changed_data]
+        if changed and not are_unrelated and later.instance.due < earlier.instance.due and not changed[0].errors:
+            message = _("Hạn nộp của “{}” không thể trước hạn nộp của “{}”.")
+            changed[0].add_error("due", message.format(later.instance, earlier.instance))
+
+
 class LogFilterForm(forms.Form):
     """Which acts the log shows."""
 
     kind = forms.ChoiceField(label=_("Việc"), choices=[("", _("Tất cả")), *KINDS.items()], required=False)
     text = ValueField(label=_("Có chữ"), max_length=200)
-    first = forms.DateField(label=_("Từ ngày"), widget=DayInput(), required=False)
-    last = forms.DateField(label=_("Đến ngày"), widget=DayInput(), required=False)
+    first = DayField(label=_("Từ ngày"), required=False)
+    last = DayField(label=_("Đến ngày"), required=False)
 
     def __init__(self, data: Any, units: Mapping[str, cr.Text]) -> None:
         super().__init__(data)

@@ -46,6 +46,8 @@ def open_invitations() -> QuerySet[Invitation]:
 @transaction.atomic
 def invite(actor: Actor, year: Year | None, role: str = "", unit: str = "", account: Member | None = None) -> str:
     """Return the key of a new invitation to a role, or to choose a new password for *account*."""
+    if account:  # only the latest link resets a password
+        Invitation.objects.filter(account=account).delete()
     key = new_key()
     purpose = {"year": year, "role": role, "unit": unit, "account": account}
     Invitation.objects.create(
@@ -141,7 +143,6 @@ def close_account(actor: Actor, member: Member) -> None:
     # An assessor's assignments, which name a unit, end with the role itself.
     for membership in member.memberships.exclude(role=Role.ASSESSOR, unit__gt=""):
         _end_role(actor, membership)
-    Invitation.objects.filter(account=member).delete()
     member.set_unusable_password()
     member.save(update_fields=["password"])
     actor.log(None, Event.Kind.DISMISS, f"{_('Khóa tài khoản')}: {member.name}")

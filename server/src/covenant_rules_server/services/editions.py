@@ -12,7 +12,7 @@ from itertools import islice
 from typing import Any
 
 import covenant_rules as cr
-from attrs import evolve, frozen
+from attrs import evolve, field, frozen
 from django.db.models import QuerySet
 from django.utils.translation import gettext as _
 
@@ -33,16 +33,20 @@ from covenant_rules_server.models import (
 )
 from covenant_rules_server.services import accounts, publishing, rounds
 from covenant_rules_server.services.acts import Actor, writing
+from covenant_rules_server.state.differences import Difference
 from covenant_rules_server.state.effects import Effects, effects
 from covenant_rules_server.state.facts import rename_units, violation_kinds
 from covenant_rules_server.state.kept_targets import with_renamed_targets
 from covenant_rules_server.state.keys import RETIRED, period_of
+from covenant_rules_server.state.mergers import BeforeMerger, with_people_moved, with_unit_restored
+from covenant_rules_server.state.removals import removals, reopened_rows, replaced_criteria
 from covenant_rules_server.state.renames import Renames, doubts
 from covenant_rules_server.state.rules import Rules, rules_in
 from covenant_rules_server.state.snapshots import Snapshot, last_id
 from covenant_rules_server.state.sources import check_awards
 from covenant_rules_server.state.target_values import left_behind, with_targets_moved
 from covenant_rules_server.state.targets import asks_for_targets
+from covenant_rules_server.wording import both_languages
 
 BATCH = 500  # ids in one statement
 
@@ -64,12 +68,13 @@ class Draft:
 
 @frozen
 class Review:
-    """A draft with what it would do; *facts* are the entered ones that stay."""
+    """A draft with what it would do; *facts* are the entered ones that stay, and *removals* what is lost."""
 
     draft: Draft
     renames: Renames
     facts: dict[str, Any]
     effects: Effects
+    removals: list[Difference] = field(factory=list)
 
     @property
     def is_harmless(self) -> bool:
@@ -80,7 +85,8 @@ class Review:
     def digest(self) -> str:
         """A hash of what the head has to confirm, which shows whether that has changed since."""
         revoked = [move for move in self.effects.moves if move.revoked]
-        return sha256(repr((self.draft.version, self.renames, self.effects.misfits, revoked)).encode()).hexdigest()
+        shown = (self.draft.version, self.renames, self.effects.misfits, revoked, self.removals)
+        return sha256(repr(shown).encode()).hexdigest()
 
 
 def draft_of(year: Year) -> Draft:
@@ -91,16 +97,18 @@ def draft_of(year: Year) -> Draft:
     return Draft(now.rules, Sheet.objects.get(pk=now.version.sheet).open_rows, now.version.sheet)
 
 
-def propose(actor: Actor, year: Year, draft: Draft) -> bool:
+def propose(actor: Actor, year: Year, draft: Draft, *, replaces_table: bool = False) -> bool:
     """Save the head's edit of the texts. Return True if it is in force at once, and False if it waits for review.
 
     It waits if the year has figures, signatures or facts that it could affect, or if the head must first say which
-    new unit or row an old one has become (`doubts`).
+    new unit or row an old one has become (`doubts`). Even in an empty year it waits if it removes something, or if it
+    *replaces_table* and so undoes edits of criteria, since the page that was sent did not list these.
     """
     with writing(year):
         _check_current(year, draft)
         in_force = Snapshot.of(year.final_round()).rules
-        if draft.rules.texts == in_force.texts and draft.rules.sources == in_force.sources:
+        undoes_edits = replaces_table and table_changes(year, draft)
+        if draft.rules.texts == in_force.texts and draft.rules.sources == in_force.sources and not undoes_edits:
             # A new edition would mark publications as outdated, so an untouched save makes none.
             # One is still needed to end a waiting proposal, or to store that the head has settled open rows:
             # those of an imported table whose rule the import could not decide.
@@ -108,12 +116,50 @@ def propose(actor: Actor, year: Year, draft: Draft) -> bool:
                 _enact(actor, year, Review(draft, Renames(), entered_facts(year), Effects(misfits=[], moves=[])))
             return True
         acts = (Figure.objects.filter(round__year=year), Signature.objects.filter(round__year=year), year.votes_set)
-        needs_review = any(table.exists() for table in acts) or doubts(year, in_force, draft.rules)
-        if not needs_review:
-            _enact(actor, year, review(year, draft, Renames()))
-            return True
+        must_wait = draft.proposal or draft.rules.lacks_awards or undoes_edits or any(table.exists() for table in acts)
+        if not (must_wait or doubts(year, in_force, draft.rules)):
+            reviewed = review(year, draft, Renames())
+            if not reviewed.removals:
+                _enact(actor, year, reviewed)
+                return True
         keep_proposal(actor, year, draft)
     return False
+
+
+def table_changes(year: Year, draft: Draft) -> list[Difference]:
+    """Return the criteria that a draft scores otherwise than the edition in force, and the rows that it opens again."""
+    in_force = Snapshot.of(year.final_round()).rules
+    if draft.rules.texts["covenant"] == in_force.texts["covenant"]:
+        criteria = []
+    else:
+        criteria = replaced_criteria(in_force, draft.rules)
+    return [*criteria, *reopened_rows(Sheet.objects.get(pk=draft.sheet).open_rows, draft.open_rows)]
+
+
+def retitle(actor: Actor, year: Year, old_name: str) -> None:
+    """Put a bloc's new name into its covenant, and into a waiting proposal, within the caller's transaction."""
+    for proposal in Proposal.objects.filter(year=year):
+        proposal.covenant = _retitled(rules_in(proposal), year, old_name).texts["covenant"]
+        proposal.save()
+    now = Snapshot.of(year.final_round())
+    draft = Draft(_retitled(now.rules, year, old_name), Sheet.objects.get(pk=now.version.sheet).open_rows)
+    Sheet.objects.create(**actor.stamp(), year=year, **text_fields(draft))
+
+
+def _retitled(rules: Rules, year: Year, old_name: str) -> Rules:
+    """Return *rules* with the year's name in place of the old one; a title that lacked that is made anew."""
+    covenant = rules.bloc.covenant
+    title = {language: text.replace(old_name, year.title) for language, text in both_languages(covenant.title).items()}
+    if old_name not in covenant.title.vi:
+        title = dated_title(year.title, "" if covenant.themed else year.edition)
+    return rules.replace(covenant=rules.definition("covenant") | {"title": title})
+
+
+def dated_title(name: str, edition: str) -> dict[str, str]:
+    """Return the title of a bloc's covenant. Papers are headed by the title alone, so it names the year."""
+    if edition in name:
+        return {"vi": name, "en": name}
+    return {"vi": f"{name} năm {edition}", "en": f"{name}, {edition}"}
 
 
 def keep_proposal(actor: Actor, year: Year, draft: Draft) -> None:
@@ -147,28 +193,44 @@ def review(year: Year, draft: Draft, renames: Renames) -> Review:
     # Where the draft has no targets for a renamed unit or row, those in force are carried over.
     if renames != Renames():
         draft = evolve(draft, rules=with_renamed_targets(in_force, draft.rules, renames))
-    facts = _fitting_facts(_entered_facts_to_keep(year, in_force, draft.rules, renames), draft.rules)
-    return Review(draft, renames, facts, effects(year, draft.rules.with_facts(facts), renames))
+    facts = _fitting_facts(_entered_facts_to_keep(year, in_force, draft, renames), draft.rules)
+    new = draft.rules.with_facts(facts)
+    old = Snapshot.of(year.final_round()).rules_with_facts
+    # Facts are mended on their own page, which opens once the awards can be read.
+    if new.lacks_awards or not old.lacks_awards:
+        new.require_no_worse_than(old)
+    return Review(draft, renames, facts, effects(year, new, renames), removals(old, new, renames))
 
 
-def _entered_facts_to_keep(year: Year, old: Rules, new: Rules, renames: Renames) -> dict[str, Any]:
+def _entered_facts_to_keep(year: Year, old: Rules, draft: Draft, renames: Renames) -> dict[str, Any]:
     """Return the facts that were entered in the browser and outlast an edit, under the new ids of their units.
 
-    Facts about a removed unit are dropped. So is a whole section, such as the violations, if the *new* texts state
-    something else in it than the *old* ones did: the edit is then the later word on it.
+    Facts about a removed or merged unit are dropped, but the people of a merged one move, and undoing a merger brings
+    all back. A whole section, such as the violations, is dropped if the draft's texts state something else in it than
+    the *old* ones did: the edit is then the later word on it.
     """
+    new = draft.rules
     registered = {registration.unit for registration in new.bloc.registrations}
     removed_units = {unit for unit in old.titles if renames.unit(unit) not in registered}
 
     def new_id(unit: str) -> str | None:
         return None if unit in removed_units else renames.unit(unit)
 
-    if old.award_errors:  # its facts may name units by title, and only loaded awards turn those into ids
+    if old.lacks_awards:  # its facts may name units by title, and only loaded awards turn those into ids
         old = evolve(old, bloc=evolve(old.bloc, awards=new.bloc.awards))
-    old_written = rename_units(old.facts(), new_id)
+    written = old.facts()
+    entered = entered_facts(year)
+    for unit, registration in old.registrations.items():
+        is_released = registration.unit != unit and unit in registered
+        if is_released and (before := BeforeMerger.of(draft.sheet, unit)):
+            written = with_unit_restored(written, before.rules.facts(), unit)
+            entered = with_unit_restored(entered, {**before.rules.facts(), **before.entered}, unit)
+    old_ids = {renames.unit(unit): unit for unit in old.titles}
+    successors = {unit: old_ids.get(successor, successor) for unit, successor in new.successors.items()}
+    old_written = rename_units(with_people_moved(written, successors), new_id)
     new_written = rename_units(new.facts(), str)  # this renames nothing, but gives both the same spelling
     kept = {}
-    for name, section in rename_units(entered_facts(year), new_id).items():
+    for name, section in rename_units(with_people_moved(entered, successors), new_id).items():
         new_section = _stated(new_written.get(name))
         is_written_anew = new_section is not None and new_section != _stated(old_written.get(name))
         if not is_written_anew:

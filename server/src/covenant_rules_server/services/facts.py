@@ -46,7 +46,8 @@ def record_facts(actor: Actor, round_: Round, seen: Version, name: str, section:
         facts = {**(latest.facts if latest else {}), name: merged}
         if below:
             facts[MOVING_KEYS[name]] = below
-        checked_rules = now.rules.with_facts(facts)  # this raises if the library refuses them
+        checked_rules = now.rules.with_facts(facts)
+        checked_rules.require_no_worse_than(now.rules_with_facts)
         titles = titles_of(now.rules_with_facts) | titles_of(checked_rules)
         differences = compare(saved, merged, f"awards.facts.{name}", titles)
         summary = "\n".join(f"{change.place}: {change.old} → {change.new}" for change in differences)

@@ -12,9 +12,10 @@ from covenant_rules_server.services.acts import Actor, writing
 from covenant_rules_server.state import results
 from covenant_rules_server.state.answers import FINAL
 from covenant_rules_server.state.failed_records import is_intact
+from covenant_rules_server.state.preconditions import unmet_preconditions
 from covenant_rules_server.state.progress import progress_of_all
+from covenant_rules_server.state.refusals import check_results
 from covenant_rules_server.state.snapshots import Snapshot, Version
-from covenant_rules_server.state.sources import check_sources
 
 
 def publish(actor: Actor, round_: Round, seen: Version) -> Publication:
@@ -40,12 +41,13 @@ def publish(actor: Actor, round_: Round, seen: Version) -> Publication:
         _check_ready(Snapshot.of(round_), snapshot.version)
         if earlier.last() != previous:
             raise RefusedError(_("Kết quả vừa được công bố."))
-        return Publication.objects.create(**actor.stamp(), **contents, round=round_, audience=round_.year.audience)
+        audience = Audience.MEMBERS if round_.year.is_private else round_.year.audience
+        return Publication.objects.create(**actor.stamp(), **contents, round=round_, audience=audience)
 
 
 def audiences(year: Year) -> list[Audience]:
     """Return to whom results of a year may be shown. Ratings of persons are never made public."""
-    return [Audience.MEMBERS] if year.rates_persons else [Audience.MEMBERS, Audience.SUMMARY]
+    return [Audience.MEMBERS] if year.is_private else [Audience.MEMBERS, Audience.SUMMARY]
 
 
 def set_audience(actor: Actor, publication: Publication, audience: Audience) -> None:
@@ -68,7 +70,9 @@ def _check_ready(now: Snapshot, seen: Version) -> None:
     """Refuse to publish targets, a round in which some unit is not settled, or one that has changed since *seen*."""
     if now.round.kind == Round.Kind.TARGETS:
         raise RefusedError(_("Chỉ tiêu có hiệu lực ngay khi được phê duyệt, không cần công bố."))
-    check_sources(now.rules_with_facts)
+    check_results(now)
+    if unmet := list(unmet_preconditions(now)):
+        raise RefusedError("\n".join(unmet))
     progress = progress_of_all(now)
     if not progress or not all(unit.is_settled for unit in progress.values()):
         raise RefusedError(_("Chưa công bố được: mọi đơn vị phải được phê duyệt, và không còn gì phải xem lại."))

@@ -29,5 +29,6 @@ def add_rounds(year: Year, rules: Rules, kinds: Iterable[str]) -> None:
         # Each period gets a round, as a part of the year-end. Positions 0 and 1 are those of `POSITIONS`.
         final = year.final_round()
         for position, period in enumerate(covenant.periods, start=2):
-            fields = {"position": position, "title": period.title.vi, "opens": period.valid.first, "part_of": final}
+            titles = {"title": period.title.vi, "english_title": period.title.en}
+            fields = {**titles, "position": position, "opens": period.valid.first, "part_of": final}
             year.rounds.get_or_create(kind=kind, period=period.id, defaults=fields)

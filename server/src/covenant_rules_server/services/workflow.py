@@ -92,8 +92,15 @@ def take_back(actor: Actor, round_: Round, unit: str, kind: str, reason: str, *,
         progress = progress_of(now, unit)
         if progress.is_closed and not as_head:
             raise RefusedError(_("Phiếu đã được phê duyệt. Muốn sửa, đề nghị Trưởng khối trả lại phiếu."))
-        if progress.is_closed or progress.status != Status.DRAFT:  # a draft is with its unit already
+        if progress.is_closed or progress.status != Status.DRAFT:
             _sign(actor, now, unit, kind, reason)
+            return
+        # It is with its unit already. If somebody else has just sent it back, the unit needs both reasons.
+        earlier = progress.signatures.get(Signature.Kind.SEND_BACK)
+        if earlier is None:
+            raise RefusedError(_("Phiếu này chưa nộp nên không trả lại được."))
+        if reason not in earlier.reason:
+            _sign(actor, now, unit, Signature.Kind.SEND_BACK, f"{earlier.reason}; {reason}")
 
 
 def _figures_since(now: Snapshot, unit: str, seen: Version) -> list[int]:

@@ -22,9 +22,11 @@ from covenant_rules_server.state.debts import Staffing, awaited_marks, jurors_am
 from covenant_rules_server.state.gaps import is_undetermined, missing_keys
 from covenant_rules_server.state.keys import period_of
 from covenant_rules_server.state.permissions import Access, FormRights
+from covenant_rules_server.state.preconditions import lacks_head, leaders_without_staff, unconfirmed_sources
 from covenant_rules_server.state.progress import Progress, Status, progress_of_all
 from covenant_rules_server.state.publications import has_current_publication, publication_in_force
 from covenant_rules_server.state.questions import marks_of
+from covenant_rules_server.state.refusals import what_to_mend
 from covenant_rules_server.state.rounds_due import due_round, rounds_under_way
 from covenant_rules_server.state.snapshots import Snapshot
 from covenant_rules_server.state.targets import lacks_targets
@@ -35,8 +37,10 @@ UNCONFIRMED = "W906"  # criteria whose rule is still to be confirmed
 class Action(StrEnum):
     """What is to be done."""
 
+    SAY_WHO_IS_RATED = "say_who_is_rated"
     ADD_UNITS = "add_units"
     REVIEW_PROPOSAL = "review_proposal"
+    NAME_STAFF = "name_staff"
     SETTLE_ROWS = "settle_rows"
     INVITE = "invite"
     INVITE_APPRAISER = "invite_appraiser"
@@ -50,6 +54,9 @@ class Action(StrEnum):
     APPROVE = "approve"
     COUNT_BALLOTS = "count_ballots"
     STATE_FACTS = "state_facts"
+    MEND = "mend"
+    NAME_HEAD = "name_head"
+    RENEW_SOURCES = "renew_sources"
     PUBLISH = "publish"
     READ_RESULTS = "read_results"
     WAIT = "wait"
@@ -257,8 +264,14 @@ class _RoundAgenda:
             yield Todo(Action.COUNT_BALLOTS, round_)
         if self.is_published:
             return
+        if snapshot.rules_with_facts.refusals or what_to_mend(snapshot):
+            yield Todo(Action.MEND, round_)
+        if lacks_head(snapshot):
+            yield Todo(Action.NAME_HEAD, round_)
         if waiting_units := results.awaiting_facts(snapshot):
-            yield Todo(Action.STATE_FACTS, round_, waiting_units[0], len(waiting_units))
+            yield Todo(Action.STATE_FACTS, round_, next(iter(waiting_units)), len(waiting_units))
+        if self.access.is_head and unconfirmed_sources(round_.year, snapshot.rules):
+            yield Todo(Action.RENEW_SOURCES, round_)
         if self.access.is_head:
             yield Todo(Action.PUBLISH, round_)
 
@@ -277,12 +290,12 @@ def next_todo(access: Access, year: Year) -> Todo:
         if todo := next(agenda.todos(), None):
             return todo
         agendas.append(agenda)
+    waiting = _while_waiting(access, staffing, agendas) if access.oversees else Todo(Action.WAIT, due)
     publication = publication_in_force(due)
-    if publication and access.reads_summary(publication):
-        return Todo(Action.READ_RESULTS, due, publication=publication)
-    if access.oversees:
-        return _while_waiting(access, staffing, agendas)
-    return Todo(Action.WAIT, due)
+    if publication is None or not access.reads_summary(publication):
+        return waiting
+    is_reopened = Signature.objects.filter(round=waiting.round, at__gt=publication.at).exists()
+    return waiting if waiting.wait and is_reopened else Todo(Action.READ_RESULTS, due, publication=publication)
 
 
 def _agendas(access: Access, staffing: Staffing, due: Round) -> Iterator[_RoundAgenda]:
@@ -332,16 +345,20 @@ def _while_waiting(access: Access, staffing: Staffing, agendas: list[_RoundAgend
 
 
 def _set_up_todo(year: Year, due: Round) -> Todo | None:
-    """Return what the head has yet to set up: review a proposed edit, add units, settle open rows, or invite.
+    """Return what the head has yet to set up: who is rated, a waiting edit, units, staff, open rows or invitations.
 
     Open rows are criteria whose rule the import of a table could not decide. Neither they nor invitations are
     asked for once somebody has worked in a round.
     """
+    if year.rates_persons is None:
+        return Todo(Action.SAY_WHO_IS_RATED, due)
     if Proposal.objects.filter(year=year).exists():
         return Todo(Action.REVIEW_PROPOSAL, due)
     snapshot = Snapshot.of(due)
     if not snapshot.rules.titles:
         return Todo(Action.ADD_UNITS, due)
+    if (leaders := leaders_without_staff(snapshot.rules)) and not has_current_publication(year.final_round()):
+        return Todo(Action.NAME_STAFF, due, leaders[0], len(leaders))
     stored_rows = Sheet.objects.values_list("open_rows", flat=True).get(pk=snapshot.version.sheet)
     has_open_rows = bool(stored_rows) or any(warning.code == UNCONFIRMED for warning in snapshot.rules.bloc.warnings)
     is_invited = year.memberships.filter(role=Role.UNIT).exists() or year.invitation_set.filter(role=Role.UNIT).exists()

@@ -18,6 +18,7 @@ from covenant_rules_server.state.facts import group_title
 from covenant_rules_server.state.rules import PARTS, THIS_YEAR, Rules, as_compared
 from covenant_rules_server.wording import label, spoken
 
+NOTHING = "—"
 PROSE_KEYS = ("title", "note", "because", "source", "kind", "authority", "documents")
 
 
@@ -116,7 +117,7 @@ def _is_reordered(old_members: Mapping[str, Any], new_members: Mapping[str, Any]
 def describe(value: Any, path: str = "", titles: Mapping[str, str] | None = None) -> str:
     """Return a plain value under *path* on one line; with *titles*, its ids and choices in words."""
     if value is None:
-        return "—"
+        return NOTHING
     if isinstance(value, list):
         return " | ".join(describe(member, path, titles) for member in value)
     if isinstance(value, dict):

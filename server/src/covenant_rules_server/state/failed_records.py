@@ -82,18 +82,32 @@ def load_without(
         groups={name: link for name, link in links.groups.items() if failed.keys().isdisjoint(link.from_)},
     )
     working_parts = {**parts, "links": working_links if working_links.sources else None}
-    original_texts = {"links.yaml": _text(parts["links"])}
+    original_texts = {"links.yaml": as_text(parts["links"])}
     if working_links.units != links.units:  # a failed record supplied units, which now have to be registered here
-        unlinked = cr.load(parts["covenant"], registrations=parts.get("registrations"))
+        unlinked = load_as_read(parts["covenant"], registrations=parts.get("registrations"))
         working_parts["registrations"] = _with_members(unlinked, links, failed)
         original_texts["registrations.yaml"] = unlinked.texts.get("registrations.yaml", "")
-    bloc = cr.load(working_parts.pop("covenant"), **working_parts, sources=sources)
+    bloc = load_as_read(working_parts.pop("covenant"), **working_parts, sources=sources)
     suspended_links = {name: link for name, link in links.figures.items() if name not in working_links.figures}
     return evolve(bloc, texts={**bloc.texts, **original_texts}), suspended_links
 
 
-def _text(part: bytes | Mapping[str, Any]) -> str:
-    return part.decode() if isinstance(part, bytes) else model.to_yaml(part)
+def load_as_read(covenant: Any, **parts: Any) -> cr.Bloc:
+    """Load a year. One that is refused, but could be read, comes with its `refusals`."""
+    try:
+        return cr.load(covenant, **parts)
+    except cr.CovenantError as error:
+        bloc: cr.Bloc | None = error.bloc
+        if bloc is None:
+            raise
+        return bloc
+
+
+def as_text(part: str | bytes | Mapping[str, Any]) -> str:
+    """Return the text of a part, which may be given as its values."""
+    if isinstance(part, bytes):
+        return part.decode()
+    return part if isinstance(part, str) else model.to_yaml(part)
 
 
 def _with_members(signed: cr.Bloc, links: model.Links, failed: Mapping[str, FailedRecord]) -> dict[str, Any] | None:

@@ -30,14 +30,6 @@ KINDS = {
     "sheet": _("Áp dụng giao ước"),
     **dict(Event.Kind.choices),
 }
-PREFIX_LABELS = {
-    "points": _("điểm ghi sẵn"),
-    "agreed": _("điểm thống nhất"),
-    "self_score": _("điểm tự cho"),
-    "not_applicable": _("không áp dụng"),
-    "invalid": _("bác bỏ"),
-    "waiver": _("miễn trừ"),
-}
 RESTORE_NOTICE = timedelta(days=30)
 TEXT_COLUMNS = ("action", "whose", "key", "content", "remark")
 

@@ -12,9 +12,9 @@ from attrs import evolve, frozen
 from django.utils.translation import gettext as _
 
 from covenant_rules_server.models import Audience, Member, Membership, Publication, Role, Round, Year
-from covenant_rules_server.state.answers import FINAL, SELF
+from covenant_rules_server.state.answers import FINAL, SELF, Answers
 from covenant_rules_server.state.keys import period_of
-from covenant_rules_server.state.progress import Progress, Status, drafts_of, progress_of
+from covenant_rules_server.state.progress import Progress, Status, drafts_of, owes_form, progress_of, signer_of
 from covenant_rules_server.state.questions import Question
 from covenant_rules_server.state.snapshots import Snapshot
 
@@ -82,7 +82,7 @@ class Access:
 
     @property
     def _is_private(self) -> bool:
-        return self.year is None or self.year.rates_persons
+        return self.year is None or self.year.is_private
 
     @property
     def is_peer(self) -> bool:
@@ -97,16 +97,18 @@ class Access:
         """Say whether a unit's name, state and published result are shown."""
         return self.is_insider(unit) or not self._is_private
 
-    def reads(self, unit: str, progress: Progress) -> bool:
+    def reads(self, round_: Round, unit: str, progress: Progress) -> bool:
         """Say whether the figures of a unit are shown."""
-        return self.is_insider(unit) or self.comments(progress)
+        return self.is_insider(unit) or self.comments(round_, progress)
 
     def view_of(self, round_: Round) -> Snapshot:
         """Return a round as it is now, without the drafts that it may not read. Pages compute only from this."""
         snapshot = Snapshot.of(round_)
         if self.oversees:
             return snapshot
-        hidden = frozenset(draft for draft in drafts_of(snapshot) if not self.is_insider(draft.unit))
+        # A successor answers for the figures of the units that were merged into it.
+        drafts = (draft for draft in drafts_of(snapshot) if not self.is_insider(signer_of(snapshot, draft.unit)))
+        hidden = frozenset(draft for draft in drafts if not self.is_insider(draft.unit))
         return evolve(snapshot, hidden=hidden)
 
     def reads_points(self, view: Snapshot, unit: str, progress: Progress) -> bool:
@@ -115,14 +117,22 @@ class Access:
             return True
         return view.hidden_periods.keys().isdisjoint(view.rules.scored_together(unit))
 
-    def comments(self, progress: Progress) -> bool:
+    def comments(self, round_: Round, progress: Progress) -> bool:
         """Say whether it is a peer who may give opinions on another unit; peers see no draft."""
-        return self.is_peer and progress.status != Status.DRAFT
+        return self.is_peer and progress.status != Status.DRAFT and round_.pk not in self._rounds_to_hand_in
 
-    def reads_evidence(self, unit: str, progress: Progress) -> bool:
+    @cached_property
+    def _rounds_to_hand_in(self) -> set[int]:
+        """The ids of the rounds in which it sees no other form yet, so that it cannot fit its figures to theirs."""
+        if self.year is None or not self.year.own_form_first:
+            return set()
+        rounds = (round_ for round_ in self.year.rounds.all() if not round_.is_overdue)
+        return {round_.pk for round_ in rounds if owes_form(round_, self.units)}
+
+    def reads_evidence(self, round_: Round, unit: str, progress: Progress) -> bool:
         """Say whether the files of a unit are given."""
         if self.year and self.year.peers == Year.Peers.EVIDENCE:
-            return self.reads(unit, progress)
+            return self.reads(round_, unit, progress)
         return self.is_insider(unit)
 
     def sends_back(self, unit: str) -> bool:
@@ -157,7 +167,7 @@ class FormRights:
     Attributes:
         stage: the stage at which they write figures; None for a peer who only gives opinions.
         juror: the unit for which they cross-score it, if they do.
-        is_year_approved: for the form of a month, whether the unit's year-end is approved.
+        is_year_approved: for the form of a month or of a former unit, whether the year-end that counts it is approved.
     """
 
     round: Round
@@ -169,10 +179,10 @@ class FormRights:
     @classmethod
     def of(cls, snapshot: Snapshot, unit: str, stage: str | None, juror: str | None = None) -> FormRights:
         """Return the rights on a form as it stands. The figures of a month also make the year's total."""
-        year_end = snapshot.round.part_of
-        is_year_approved = False
-        if year_end:
-            is_year_approved = progress_of(snapshot.of_round(year_end), unit).is_closed
+        year_end = snapshot.of_round(snapshot.round.part_of or snapshot.round)
+        signer = signer_of(year_end, unit)
+        is_counted_elsewhere = bool(snapshot.round.part_of) or signer != unit
+        is_year_approved = is_counted_elsewhere and progress_of(year_end, signer).is_closed
         return cls(snapshot.round, progress_of(snapshot, unit), stage, juror, is_year_approved)
 
     @cached_property
@@ -209,6 +219,13 @@ class FormRights:
     def needs_reason(self) -> bool:
         """Whether a change must say why it is made."""
         return self.stage == FINAL or (not self.juror and self.progress.status != Status.DRAFT)
+
+    def must_explain(self, key: str, answers: Answers) -> bool:
+        """Say whether changing one row needs a reason. An office that assigns a first target corrects nobody."""
+        is_assigned = (
+            self.round.kind == Round.Kind.TARGETS and self.stage == FINAL and not answers.shown(FINAL, key).value
+        )
+        return self.needs_reason and not is_assigned
 
     @property
     def removes_files(self) -> bool:

@@ -15,7 +15,7 @@ from django.utils.translation import gettext as _
 
 from covenant_rules_server.state.keys import Key, Prefix, in_period, split_period
 from covenant_rules_server.state.meanings import meanings, partners
-from covenant_rules_server.state.rules import Rules, load_rules
+from covenant_rules_server.state.rules import Rules, open_rules
 from covenant_rules_server.wording import label, spoken
 
 # Whether each kind of tie-breaker or condition names a criterion or a measure.
@@ -89,7 +89,7 @@ def _move_linked_figures(links: dict[str, Any], new_keys: Mapping[str, str]) -> 
 
 def without_references(covenant: dict[str, Any]) -> Rules:
     """Load an edited covenant alone and without its tie-breakers, whose ids may be those of the old edition."""
-    return load_rules({"covenant": covenant | {"ranking": covenant["ranking"] | {"tie_breakers": []}}}, {})
+    return open_rules({"covenant": covenant | {"ranking": covenant["ranking"] | {"tie_breakers": []}}}, {})
 
 
 def _is_unused_measure(rules: Rules, measure: str) -> bool:

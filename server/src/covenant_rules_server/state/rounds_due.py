@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from django.db.models import QuerySet
 from django.utils.timezone import localdate
 
 from covenant_rules_server.models import Round, Sheet, Signature, Year
@@ -27,6 +28,13 @@ def due_round(year: Year) -> Round:
         if is_passed:
             passed.append(round_.pk)
     return year.current_round(passed)
+
+
+def year_in_hand(years: QuerySet[Year]) -> Year | None:
+    """Return the latest of *years*, or the one before it while that is not published: opening a year ends none."""
+    latest = years.first()
+    previous = years.filter(successors=latest).first() if latest else None
+    return previous if previous and not publication_in_force(previous.final_round()) else latest
 
 
 def rounds_under_way(access: Access, due: Round) -> list[Round]:

@@ -95,9 +95,9 @@ def newer_publications(year: Year, rules: Rules, publications: dict[str, Publica
     return {name: published for name, published in current.items() if record_text(published) != rules.sources[name]}
 
 
-def outdated_sources(year: Year, rules: Rules) -> list[str]:
-    """Return the sources that were published here, and have since been withdrawn or replaced."""
-    return list(_outdated(year, rules.sources).values())
+def outdated_sources(year: Year, rules: Rules) -> dict[int, str]:
+    """Return the sources that were published here and have since been withdrawn or replaced, by their rounds."""
+    return _outdated(year, rules.sources)
 
 
 def outdated_titles(year: Year, publication: Publication | None = None) -> list[str]:
@@ -132,12 +132,10 @@ def _outdated(year: Year, sources: Mapping[str, str]) -> dict[int, str]:
 
 
 def failures(rules: Rules, *, for_head: bool = False) -> list[str]:
-    """Return a notice for refused awards and each failed source. A reason may hold points, so only the head gets it."""
+    """Return a notice for refused texts and each failed source. A reason may hold points, so only the head gets it."""
     notice = _("Hồ sơ kết quả “{}” không kiểm chứng được. Kết quả từ đó chưa được tính, nên năm này chưa công bố được.")
     remedy = _("Hãy công bố lại năm ấy rồi chọn bản mới ở “Kết quả lấy từ nơi khác”, hoặc thôi lấy kết quả ấy.")
-    lines = award_failures(rules, for_head=for_head)
-    if rules.misfit:
-        lines.append(_misfit_notice(rules.misfit, for_head=for_head))
+    lines = _refusal_notices(rules, for_head=for_head) if rules.refusals else []
     for record in rules.failed.values():
         if record.reason.code == DOES_NOT_FIT:  # it verifies
             continue
@@ -148,34 +146,29 @@ def failures(rules: Rules, *, for_head: bool = False) -> list[str]:
     return lines
 
 
-def _misfit_notice(reason: cr.Diagnostic, *, for_head: bool) -> str:
+def _refusal_notices(rules: Rules, *, for_head: bool) -> list[str]:
+    """Return the notice that stored texts are refused now, and for the head what to mend."""
     notice = _(
-        "Phiên bản này tính lại một kết quả lấy từ nơi khác, và kết quả ấy không còn vừa số liệu của năm này. "
-        "Các số liệu lấy từ nơi khác chưa được tính, nên năm này chưa công bố được."
+        "Phiên bản này không nhận một số quy định hoặc dữ kiện đã lưu. Kết quả đã công bố vẫn giữ nguyên; "
+        "kết quả mới chỉ có sau khi Trưởng khối sửa xong."
     )
-    remedy = _("Trưởng khối sửa phần ấy ở “Thiết lập”, mục “Toàn văn (YAML)”.")
-    return f"{notice} {remedy} {explain([reason], located=True)}" if for_head else f"{notice} {remedy}"
-
-
-def award_failures(rules: Rules, *, for_head: bool = False) -> list[str]:
-    """Return the notice that the stored awards are refused, if they are; the head gets the errors too."""
-    if not rules.award_errors:
-        return []
-    notice = _("Phiên bản này không nhận quy định khen thưởng đã lưu, nên năm này chưa xét thưởng và công bố được.")
-    remedy = _("Trưởng khối sửa phần ấy ở “Thiết lập”, mục “Toàn văn (YAML)”.")
-    errors = explain(rules.award_errors, located=True).splitlines() if for_head else []
-    return [f"{notice} {remedy}", *errors]
+    if not for_head:
+        return [notice]
+    if rules.lacks_awards or rules.failed:  # no other page can show what was left out
+        remedy = _("Trưởng khối sửa phần ấy ở “Thiết lập”, mục “Toàn văn (YAML)”.")
+        return [f"{notice} {remedy}", *explain(rules.refusals, located=True).splitlines()]
+    return [notice, *explain(rules.refusals, names=rules.names).splitlines()]
 
 
 def check_awards(rules: Rules) -> None:
-    """Refuse an act that would take refused awards for none, and so lose them or their ballots."""
-    if rules.award_errors:
-        raise RefusedError(*award_failures(rules))
+    """Refuse an act that would take unreadable awards for none, and so lose them or their ballots."""
+    if rules.lacks_awards:
+        raise RefusedError("\n".join(failures(rules)))
 
 
 def check_sources(rules: Rules) -> None:
-    """Refuse to give out results while a source has failed, or the awards are refused."""
-    if rules.failed or rules.award_errors:
+    """Refuse to give out results while a source has failed, or stored texts are refused."""
+    if rules.failed or rules.refusals:
         raise RefusedError("\n".join(failures(rules)))
 
 

@@ -30,11 +30,15 @@ class _Days(NamedTuple):
 
 @frozen
 class SummaryYears:
-    """The *published* results, and the names of the years that are *unpublished* or rest on *outdated* sources."""
+    """The *published* results, and the names of the years that are *unpublished* or rest on *outdated* sources.
+
+    Blocs that are scored *by_periods* have no mid-year review to publish.
+    """
 
     published: dict[Publication, cr.Standings]
     unpublished: list[str]
     outdated: list[str]
+    by_periods: list[str]
 
 
 def summary_years(edition: str, kind: str) -> SummaryYears:
@@ -43,7 +47,8 @@ def summary_years(edition: str, kind: str) -> SummaryYears:
     It covers the blocs of that *edition* and the movements that run in it, but no ratings of persons.
     """
     blocs, provinces, movements = _years_by_sort(edition)
-    publications = _results_of_blocs(blocs, provinces, kind)
+    by_periods = [year for year in blocs if kind == Round.Kind.MIDYEAR and _has_only_periods(year)]
+    publications = _results_of_blocs([year for year in blocs if year not in by_periods], provinces, kind)
     days = _days(blocs, edition, kind)
     for year, bloc in movements:
         if _runs_in(bloc, days, is_of_edition=year.edition == edition):
@@ -54,7 +59,13 @@ def summary_years(edition: str, kind: str) -> SummaryYears:
         published={publication: recorded_standings(bytes(publication.record)) for publication in published.values()},
         unpublished=[year.title for year in publications if year not in published],
         outdated=[name for year, publication in published.items() for name in resting_on_old(year, publication)],
+        by_periods=[year.title for year in by_periods],
     )
+
+
+def _has_only_periods(year: Year) -> bool:
+    kinds = set(year.rounds.values_list("kind", flat=True))
+    return Round.Kind.PERIOD in kinds and Round.Kind.MIDYEAR not in kinds
 
 
 def _years_by_sort(edition: str) -> tuple[list[Year], list[Year], list[tuple[Year, cr.Bloc]]]:

@@ -231,6 +231,10 @@ def row_problem(slot: Any, filling: Any, filled_cells: set[str]) -> str:
         )
     if filled_cells == {"target"} and filling and (has_one_target(slot, filling) or fixed_target(filling)):
         return ""  # a new number for the indicator in force
+    if filling and slot.with_ is not None and filled_cells.issubset(own_settings(slot)):  # or a new step for it
+        if "target" in filled_cells or fixed_target(filling):
+            return ""
+        return str(_("{}, tiêu chí {}: ghi cả mức đăng ký."))
     if not filled_cells.issuperset(_needed_cells(slot, is_ready=is_ready)):  # an incomplete row
         return str(_("{}, tiêu chí {}: ghi đủ tên chỉ tiêu, mức đăng ký và cách tính điểm."))
     return ""

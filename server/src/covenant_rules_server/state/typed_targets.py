@@ -127,14 +127,18 @@ def _row_filling(
 
     present = rules.registrations[entry["unit"]].slots.get(criterion.id)
     fixed = fixed_target(present)
-    # Without a new title, the indicator in force stays and only its number is new.
+    # Without a new title, the indicator in force stays and only its numbers are new.
     if present and not cells["title"] and (fixed or has_one_target(criterion.slot, present)):
         comes_from_profile = criterion.id not in (entry.get("slots") or {})
         # The sector's profile chose this ready indicator. The entry now names it itself, with the typed settings.
         if has_rule and present.ready and comes_from_profile:
-            return {"use": present.ready.id, "with": settings}
+            kept = {"target": fixed.value} if fixed and "target" in own_settings(criterion.slot) else {}
+            return {"use": present.ready.id, "with": kept | settings}
         filling = written_filling(rules.bloc.covenant, entry, criterion.id)
-        retarget(filling, fixed.setting if fixed else "target", cells["target"])
+        if cells["target"]:
+            retarget(filling, fixed.setting if fixed else "target", cells["target"])
+        if others := {name: value for name, value in settings.items() if name != "target"}:
+            filling["with"] = (filling.get("with") or {}) | others
         return filling
 
     # The unit's own indicator.

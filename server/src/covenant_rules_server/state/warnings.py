@@ -46,16 +46,20 @@ def of_outcome(snapshot: Snapshot) -> tuple[cr.Diagnostic, ...]:
     has_stated_decisions = bool(policy.year.decided)
     if not has_stated_decisions and not any(position.rank for position in results.positions(snapshot).values()):
         return ()
-    return cr.conclude(results.standings(snapshot)).warnings
+    return results.decide(results.standings(snapshot)).warnings
 
 
 def of_form(snapshot: Snapshot, unit: str) -> list[cr.Diagnostic]:
     """Return the warnings that the figures of a unit raise by themselves, with those of units merged with it."""
     if snapshot.round.kind == Round.Kind.TARGETS:
         return _of_targets(snapshot, unit)
-    rules = snapshot.rules
+    return of_group(snapshot.rules, results.group_of(snapshot, unit))
+
+
+def of_group(rules: Rules, group: tuple[Answers, ...]) -> list[cr.Diagnostic]:
+    """Return the warnings that the figures of units which are scored together raise under *rules*."""
     of_texts = set(map(id, rules.bloc.warnings))  # every unit's bloc repeats them
-    bloc = stored_reading(rules, results.group_of(snapshot, unit)).bloc
+    bloc = stored_reading(rules, group).bloc
     return _distinct(warning for warning in bloc.warnings if id(warning) not in of_texts)
 
 

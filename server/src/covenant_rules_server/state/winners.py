@@ -41,7 +41,7 @@ def winners_of(snapshot: Snapshot) -> list[Winners]:
     rules = snapshot.rules_with_facts
     if snapshot.round.kind != Round.Kind.FINAL or not rules.bloc.awards:
         return []
-    conclusions = cr.conclude(results.standings(snapshot))
+    conclusions = results.decide(results.standings(snapshot))
     titles = candidates(rules)
     names = defaultdict(list)
     for grant in conclusions.awards:

@@ -27,48 +27,79 @@ export function forgetAllDrafts() {
   });
 }
 
-// The page after a form says whether it was saved.
+// The page after a form says whether it was saved. Return the key of that form's draft.
 export function forgetSavedDraft() {
-  withStorage(() => {
-    if (document.querySelector(".message.success")) localStorage.removeItem(sessionStorage.getItem(SENT));
+  return withStorage(() => {
+    const sent = sessionStorage.getItem(SENT);
+    if (document.querySelector(".message.success")) localStorage.removeItem(sent);
     sessionStorage.removeItem(SENT);
+    return sent;
   });
 }
 
-function holdDraft(form, key, keeper) {
+// A form of figures or facts posts the version that it showed, as EDITION.FACTS.FIGURE. The server then asks before
+// it replaces what a colleague saved since. A draft outlives editions, so only the last two numbers go back.
+const isComparable = (version) => /^\d+\.\d+\.\d+$/.test(version ?? "");
+
+function earlierVersion(shown, typedOn) {
+  const earlier = typedOn.split(".");
+  return shown.split(".").map((id, place) => (place ? Math.min(id, earlier[place]) : id)).join(".");
+}
+
+// A figure, its note and the cells of its tasks are saved as one, so a draft holds them together.
+function fieldsOfRow(field) {
+  const row = field.closest(".field");
+  return row ? [...row.querySelectorAll("[name]:not([type=file])")] : [field];
+}
+
+function holdDraft(form, key, keeper, wasSent) {
   const offer = keeper.querySelector(".draft");
   const unplaced = keeper.querySelector(".unplaced");
   const draft = new Map(Object.entries(withStorage(() => JSON.parse(localStorage.getItem(key))) ?? {}));
   const store = () => withStorage(() => localStorage.setItem(key, JSON.stringify(Object.fromEntries(draft))));
-  const answersOurForm = document.querySelector(".message.error, .entry .problem") !== null;
+  const wasRefused = wasSent && document.querySelector(".message.error, .entry .problem") !== null;
   const questionOf = questionsIn(form);
   const fields = () => [...form.querySelectorAll("[name]")];
+  const seen = form.elements.seen;
+  const shown = new Map(fields().map((field) => [field, field.value]));
+  const hold = (field, description) => {
+    draft.set(questionOf(field), { text: field.value, description, seen: seen?.value, over: shown.get(field) });
+  };
+  const isInPlace = (field) => (draft.get(questionOf(field))?.text ?? field.value) === field.value;
+
   for (const field of fields()) {
-    const question = questionOf(field);
-    if (!draft.has(question)) continue;
+    const typed = draft.get(questionOf(field));
+    if (!typed) continue;
     // What was refused is in the fields again, and the rest is saved.
-    if (answersOurForm && field.closest(".unsaved, .entry")) draft.get(question).text = field.value;
-    else if (answersOurForm || draft.get(question).text === field.value) draft.delete(question);
+    if (wasRefused && field.closest(".unsaved, .entry")) Object.assign(typed, { text: field.value, seen: seen?.value });
+    else if (wasRefused || fieldsOfRow(field).every(isInPlace)) draft.delete(questionOf(field));
   }
-  if (answersOurForm) store();
-  offer.hidden = answersOurForm || draft.size === 0;
+  if (wasRefused) store();
+  offer.hidden = wasRefused || draft.size === 0;
 
   form.addEventListener("input", ({ target }) => {
     if (["file", "password", "checkbox"].includes(target.type)) return;
-    draft.set(questionOf(target), { text: target.value, description: describe(target) });
+    for (const field of fieldsOfRow(target)) {
+      hold(field, field === target ? describe(field) : draft.get(questionOf(field))?.description);
+    }
     store();
   });
   offer.querySelector(".recover").addEventListener("click", () => {
     const list = unplaced.querySelector("ul");
-    for (const [question, typed] of draft) {
+    const typedFields = new Map(draft); // filling a field in writes to the draft
+    for (const field of fields().filter((one) => typedFields.has(questionOf(one)))) {
+      for (const other of fieldsOfRow(field)) if (other.matches(".task *")) other.value = "";
+    }
+    for (const [question, typed] of typedFields) {
       const field = fields().find((one) => questionOf(one) === question); // a list of tasks grows as it is filled
-      if (field) {
+      const isAsked = isComparable(typed.seen);
+      if (field && (isAsked || [undefined, shown.get(field)].includes(typed.over))) {
+        if (isAsked) seen.value = earlierVersion(seen.value, typed.seen);
         field.value = typed.text;
         field.closest("details")?.setAttribute("open", "");
-        field.dispatchEvent(new Event("input", { bubbles: true }));
-      } else if (typed.text !== "") {
-        // Earlier versions kept the bare text under the name of its field.
-        list.appendChild(document.createElement("li")).textContent = typed.description ?? `${question}: ${typed}`;
+        if (typed.text !== "" || !field.matches(".task *")) field.dispatchEvent(new Event("input", { bubbles: true }));
+      } else if (typed.text !== "" && typed.description) {
+        list.appendChild(document.createElement("li")).textContent = typed.description;
       }
     }
     offer.hidden = true;
@@ -96,12 +127,12 @@ async function findObstacle(form, { health, member }) {
   return answer.member === member ? null : "stranger";
 }
 
-export function keepTyping(keeper) {
+export function keepTyping(keeper, sentKey) {
   const form = keeper.closest("form");
   const key = `${PREFIX}${keeper.dataset.member}:${form.action.split("#")[0]}`;
   let hasUnsaved = form.querySelector(".unsaved") !== null;
   let isCleared = false;
-  holdDraft(form, key, keeper);
+  holdDraft(form, key, keeper, key === sentKey);
   // After Back, the browser itself would fill the fields in by their names.
   if (document.querySelector("[data-question]")) form.autocomplete = "off";
 

@@ -61,5 +61,5 @@ document.addEventListener("change", showFileNames);
 for (const form of document.querySelectorAll(".sign-out")) form.addEventListener("submit", forgetAllDrafts);
 document.querySelectorAll("#select-all").forEach(offerSelectAll);
 document.querySelectorAll("form[data-points]").forEach(showPoints);
-forgetSavedDraft();
-document.querySelectorAll(".keeper").forEach(keepTyping);
+const sentKey = forgetSavedDraft();
+for (const keeper of document.querySelectorAll(".keeper")) keepTyping(keeper, sentKey);

@@ -90,5 +90,5 @@ def stale_form(request: HttpRequest, reason: str = "") -> HttpResponse:
 
 def server_error(request: HttpRequest) -> HttpResponse:
     """Answer a failure, such as a full disk."""
-    message = _("Máy chủ gặp lỗi, có thể do đầy đĩa. Xin báo người quản trị, và đừng đóng trang này.")
+    message = _("Máy chủ gặp lỗi. Xin báo người quản trị, và đừng đóng trang này.")
     return error_response(request, HTTPStatus.INTERNAL_SERVER_ERROR, message)

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from typing import Any
 
+import covenant_rules as cr
 from django.contrib import messages
 from django.http import Http404, HttpResponse
 from django.shortcuts import redirect, render
@@ -14,6 +15,8 @@ from covenant_rules_server.forms.facts import BallotsForm, FactForm
 from covenant_rules_server.services.facts import record_facts
 from covenant_rules_server.state.facts import TABLES, idle_sections
 from covenant_rules_server.state.overlaps import BALLOTS
+from covenant_rules_server.state.preconditions import lacks_head
+from covenant_rules_server.state.refusals import refused_decisions
 from covenant_rules_server.state.rules import Rules
 from covenant_rules_server.state.snapshots import Snapshot
 from covenant_rules_server.state.sources import check_awards
@@ -39,7 +42,15 @@ def votes(request: Request) -> HttpResponse:
     rules = snapshot.rules_with_facts
     # After a refusal, show the typed counts over those that are saved now, which somebody else may have changed.
     form = sent.carried_over(rules) if sent else BallotsForm(None, rules)
-    return render(request, "votes.html", {"form": form, "version": snapshot.version})
+    return render(
+        request,
+        "votes.html",
+        {
+            "form": form,
+            "version": snapshot.version,
+            "failures": explain(_refusals(snapshot), names=rules.names).splitlines(),
+        },
+    )
 
 
 @for_office
@@ -71,9 +82,17 @@ def facts(request: Request) -> HttpResponse:
         "form": FactForm(typed, rules, name) if rules.bloc.awards else None,
         "version": snapshot.version,
         "sections": menu,
-        "warnings": explain([*of_outcome(snapshot), *of_awards], names=rules.names),
+        "lacks_head": name == "groups" and lacks_head(snapshot),
+        "warnings": explain([*_refusals(snapshot), *of_outcome(snapshot), *of_awards], names=rules.names),
     }
     return render(request, "facts.html", context)
+
+
+def _refusals(snapshot: Snapshot) -> list[cr.Diagnostic]:
+    """Return what is to be mended among the rules of awards, the ballots and the other facts."""
+    stored = snapshot.rules_with_facts.refusals
+    of_awards = (refusal for refusal in stored if refusal.span and refusal.span.file.startswith("awards"))
+    return [*of_awards, *refused_decisions(snapshot)]
 
 
 def _menu(rules: Rules, open_section: str) -> list[tuple[str, Any, int]]:

@@ -17,7 +17,7 @@ from covenant_rules_server.state.meanings import titles_by_stem
 from covenant_rules_server.state.snapshots import Snapshot
 from covenant_rules_server.state.tasks import value_text
 from covenant_rules_server.views.guards import Request, for_admin, for_overseers
-from covenant_rules_server.wording import spoken
+from covenant_rules_server.wording import PREFIX_LABELS, spoken
 
 ACTS_PER_PAGE = 100
 
@@ -48,7 +48,7 @@ def _log(
         # The key of a figure names its stem and perhaps a period. Its prefix tells a special row, such as a waiver.
         stem, period = split_period(entry["key"])
         prefix = Key.parse(stem).prefix
-        about = (_title(entry["whose"], units), _title(stem, measures), str(log.PREFIX_LABELS.get(prefix, "")))
+        about = (_title(entry["whose"], units), _title(stem, measures), str(PREFIX_LABELS.get(prefix, "")))
         entry["about"] = ", ".join(filter(None, about))
         entry["action"] = log.KINDS[entry["action"]]
         entry["round"] = periods.get(period, period) or rounds.get(entry["in_round"], "")

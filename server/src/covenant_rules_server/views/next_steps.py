@@ -2,22 +2,25 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterator
+from collections.abc import Iterator, Sequence
 
 from attrs import frozen
 from django.urls import reverse
 from django.utils.translation import gettext_lazy as _
 
-from covenant_rules_server.models import Round, Year
+from covenant_rules_server.models import Round, Signature, Year
 from covenant_rules_server.state.agenda import Action, Todo, next_todo
 from covenant_rules_server.state.permissions import Access
+from covenant_rules_server.state.results import awaiting_facts
 from covenant_rules_server.state.snapshots import Snapshot
 from covenant_rules_server.wording import spoken
 
 # What the link says, and the page that it opens.
 LINKS = {
+    Action.SAY_WHO_IS_RATED: (_("Cho biết năm này chấm điểm đơn vị hay cá nhân"), "settings"),
     Action.ADD_UNITS: (_("Ghi danh sách đơn vị"), "add_units"),
     Action.REVIEW_PROPOSAL: (_("Xem bản sửa giao ước đang chờ"), "changes"),
+    Action.NAME_STAFF: (_("Ghi cấp dưới của {name}"), "edit_staff"),
     Action.SETTLE_ROWS: (_("Xem các dòng chưa rõ của bảng điểm"), "setup"),
     Action.INVITE: (_("Gửi lời mời cho các đơn vị"), "members"),
     Action.INVITE_APPRAISER: (_("Mời người thẩm định cho {} phiếu"), "members"),
@@ -31,11 +34,20 @@ LINKS = {
     Action.APPROVE: (_("Phê duyệt {} phiếu"), "home"),
     Action.COUNT_BALLOTS: (_("Ghi kết quả kiểm phiếu"), "votes"),
     Action.STATE_FACTS: (_("Xem lại nhóm và dữ kiện của {name}"), "facts"),
+    Action.MEND: (_("Sửa những chỗ không được nhận, rồi mới công bố"), "home"),
+    Action.NAME_HEAD: (_("Ghi người đứng đầu và xếp loại của cơ quan"), "facts"),
+    Action.RENEW_SOURCES: (_("Chọn bản mới của kết quả lấy từ nơi khác, hoặc giữ bản cũ"), "edit_links"),
     Action.PUBLISH: (_("Xem lại rồi công bố kết quả"), "home"),
     Action.READ_RESULTS: (_("Xem kết quả đã công bố"), "summary"),
 }
 # What follows the address of the page.
-SUFFIXES = {Action.APPROVE: "#units", Action.PUBLISH: "#publish", Action.STATE_FACTS: "?section=groups"}
+SUFFIXES = {
+    Action.SAY_WHO_IS_RATED: "#id_rates_persons",
+    Action.APPROVE: "#units",
+    Action.PUBLISH: "#publish",
+    Action.NAME_HEAD: "?section=groups",
+    Action.STATE_FACTS: "?section=groups",
+}
 MAX_NAMES = 3
 
 
@@ -55,8 +67,11 @@ def prompt_for(access: Access, year: Year) -> Prompt:
         return Prompt(todo.round, " ".join(_waits(todo)) or str(_("Hiện bạn không có việc gì phải làm.")))
     text, route = LINKS[todo.action]
     name = ""
-    if todo.action == Action.STATE_FACTS:  # the only sentence that names what it is about
-        name = spoken(Snapshot.of(todo.round).rules_with_facts.names.get(todo.unit, todo.unit))
+    if todo.action in (Action.NAME_STAFF, Action.STATE_FACTS):  # these sentences name whom they are about
+        snapshot = Snapshot.of(todo.round)
+        name = spoken(snapshot.rules_with_facts.names.get(todo.unit, todo.unit))
+        if todo.action == Action.STATE_FACTS and (missing := awaiting_facts(snapshot)[todo.unit]):
+            name = f"{name}: {spoken(missing)}"
     return Prompt(todo.round, text.format(todo.count, name=name), _url(todo, route))
 
 
@@ -65,20 +80,26 @@ def _waits(todo: Todo) -> Iterator[str]:
     wait = todo.wait
     if wait.drafts:  # units that have not handed in
         yield _("Đang chờ {} đơn vị nộp phiếu.").format(len(wait.drafts))
+        sent_back = Signature.objects.filter(round=todo.round, kind=Signature.Kind.SEND_BACK)
+        returned = set(sent_back.values_list("unit", flat=True))
+        if units := [unit for unit in wait.drafts if unit in returned]:
+            yield _("Phiếu đã trả lại: {}.").format(_names(todo.round, units))
     if wait.jurors:  # units that still owe others their marks
-        titles = Snapshot.of(todo.round).rules.titles
-        names = "; ".join(spoken(titles[juror]) for juror in wait.jurors[:MAX_NAMES])
-        if len(wait.jurors) > MAX_NAMES:
-            names += f" (+{len(wait.jurors) - MAX_NAMES})"
-        yield _("Phiếu đã nộp đang chờ điểm chấm chéo của {}.").format(names)
+        yield _("Phiếu đã nộp đang chờ điểm chấm chéo của {}.").format(_names(todo.round, wait.jurors))
     if wait.unappraised:
         yield _("Đang chờ thẩm định {} phiếu.").format(len(wait.unappraised))
+
+
+def _names(round_: Round, units: Sequence[str]) -> str:
+    titles = Snapshot.of(round_).rules.titles
+    names = "; ".join(spoken(titles[unit]) for unit in units[:MAX_NAMES])
+    return f"{names} (+{len(units) - MAX_NAMES})" if len(units) > MAX_NAMES else names
 
 
 def _url(todo: Todo, route: str) -> str:
     """Return the address of a to-do's page, which is that of a publication, of a unit's form, or of the round."""
     if todo.publication:
         return reverse(route, args=[todo.publication.pk])
-    if route == "unit":
+    if route in ("unit", "edit_staff"):
         return reverse(route, args=[todo.round.pk, todo.unit])
     return reverse(route, args=[todo.round.pk]) + SUFFIXES.get(todo.action, "")

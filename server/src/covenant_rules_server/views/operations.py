@@ -15,11 +15,13 @@ from django.db import DatabaseError
 from django.http import FileResponse, Http404, HttpRequest, HttpResponse, JsonResponse
 from django.http.response import HttpResponseBase
 from django.shortcuts import redirect, render
+from django.urls import reverse
 from django.utils.translation import gettext as _
 from django.views.decorators.http import require_POST
 
 from covenant_rules_server.errors import RefusedError
 from covenant_rules_server.models import Event, Sheet, Year
+from covenant_rules_server.services import accounts
 from covenant_rules_server.services.acts import Actor
 from covenant_rules_server.state.snapshots import Snapshot
 from covenant_rules_server.state.sources import failures
@@ -84,4 +86,5 @@ def restore(request: Request) -> HttpResponse:
     restorer.log(None, Event.Kind.RESTORE, path.name)
     logout(request)
     messages.success(request, _("Đã khôi phục. Dữ liệu ngay trước đó được giữ thành một bản sao lưu."))
-    return redirect("welcome")
+    # If no administrator of the backup is left, whoever restored it becomes one anew.
+    return redirect(accounts.offer_first_run(request.build_absolute_uri(reverse("start")).rstrip("/")) or "welcome")

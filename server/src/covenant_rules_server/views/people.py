@@ -20,7 +20,7 @@ from django.urls import reverse
 from django.utils.translation import gettext as _
 from django.views.decorators.cache import never_cache
 
-from covenant_rules_server.forms.accounts import EVERY_UNIT, AssignmentForm, InvitationForm, TokenForm
+from covenant_rules_server.forms.accounts import EVERY_UNIT, EVERY_UNIT_AGAIN, AssignmentForm, InvitationForm, TokenForm
 from covenant_rules_server.models import Invitation, Member, Membership, Role, Token, Year
 from covenant_rules_server.services import accounts
 from covenant_rules_server.state.snapshots import Snapshot
@@ -66,7 +66,7 @@ def administrators(request: Request) -> HttpResponse:
 @never_cache
 def _people(request: Request, year: Year | None, units: Mapping[str, cr.Text]) -> HttpResponse:
     """Show the page of members, after doing what a post asks. Its fields tell which of the page's forms was sent."""
-    rates_persons = year is not None and year.rates_persons
+    rates_persons = bool(year and year.rates_persons)
     invitation = request.POST if "role" in request.POST else None
     invitation_form = InvitationForm(invitation, units if year else None, rates_persons=rates_persons)
     token_form = TokenForm(request.POST if "program" in request.POST else None)
@@ -113,17 +113,22 @@ def _access_lists(request: Request, year: Year | None, persons: QuerySet[Member]
 
 @transaction.atomic
 def _invite(request: Request, year: Year | None, units: Mapping[str, cr.Text], choice: str) -> Secrets:
-    """Make invitations for a *choice*, which is a role, `unit:ID` or `EVERY_UNIT`; return their titles and links."""
+    """Make invitations for a *choice*, which is a role, `unit:ID` or all units; return their titles and links."""
     role, _colon, chosen = choice.partition(":")
     invited_units = [chosen]  # an empty one for a role that is of no unit
-    if choice == EVERY_UNIT:  # those that have neither a person's account nor an open invitation
+    if choice in (EVERY_UNIT, EVERY_UNIT_AGAIN):
         role = Role.UNIT
-        staffed = Membership.objects.filter(year=year, role=Role.UNIT).exclude(member__password="")
-        served = {
-            *staffed.values_list("unit", flat=True),
-            *accounts.open_invitations().filter(year=year).values_list("unit", flat=True),
-        }
+        staffed = Membership.objects.filter(year=year, role=role).exclude(member__password="").values("unit")
+        waiting = accounts.open_invitations().filter(year=year, role=role).exclude(unit__in=staffed)
+        if choice == EVERY_UNIT_AGAIN:
+            for invitation in waiting.all():
+                accounts.cancel_invitation(actor(request), invitation)
+        served = {row["unit"] for row in (*staffed, *waiting.values("unit"))}
         invited_units = [unit for unit in units if unit not in served]
+        if not invited_units and waiting.exists():
+            notice = _("Các đơn vị đã được mời. Nếu chưa kịp chép liên kết, chọn dòng thứ hai ở “Mời ai” để tạo lại.")
+            messages.info(request, notice)
+            return []
     secrets = []
     for unit in invited_units:
         key = accounts.invite(actor(request), year, role, unit)

@@ -27,13 +27,14 @@ from covenant_rules_server.services import publishing
 from covenant_rules_server.state import results
 from covenant_rules_server.state.permissions import Access
 from covenant_rules_server.state.publications import age_of, publication_in_force
+from covenant_rules_server.state.refusals import check_results
 from covenant_rules_server.state.snapshots import Snapshot
-from covenant_rules_server.state.sources import check_sources
 from covenant_rules_server.state.words import words_of
 from covenant_rules_server.views.confirmations import QUESTION, is_first_press
 from covenant_rules_server.views.errors import shown_as_message
 from covenant_rules_server.views.guards import Request, actor, for_head, for_overseers, seen_version
 from covenant_rules_server.views.notices import published_warnings
+from covenant_rules_server.views.published_changes import changed_results
 from covenant_rules_server.wording import language, printed_number, spoken
 
 PER_PAGE = 30
@@ -46,17 +47,18 @@ FILE_NAMES = {"minutes": "bien-ban.docx", "record": "record.json"}
 def preview(request: Request) -> HttpResponse:
     """Show the page that would be published now."""
     snapshot = Snapshot.of(request.round)
-    check_sources(snapshot.rules_with_facts)
+    check_results(snapshot)
     return HttpResponse(cr.render(results.standings(snapshot), "html"))
 
 
 @for_head
 @require_POST
 def publish(request: Request) -> HttpResponse:
-    """Publish the results, once every unit is approved and nothing is disputed; ask first if a result is open."""
+    """Publish the results, once every unit is approved and nothing is disputed; ask first if that seems unmeant."""
     seen = seen_version(request)
-    # With `?ask`, the round's page shows what is open and asks for a second press.
-    if is_first_press(request) and results.is_incomplete(Snapshot.of(request.round)):
+    # With `?ask`, the round's page shows what is open, or that nothing is new, and asks for a second press.
+    now = Snapshot.of(request.round)
+    if is_first_press(request) and (results.is_incomplete(now) or results.is_as_published(now)):
         return redirect(f"{reverse('home', args=[request.round.pk])}?{QUESTION}=#publish")
     with shown_as_message(request):
         return redirect("summary", publishing.publish(actor(request), request.round, seen).pk)
@@ -99,17 +101,17 @@ def summary(request: Request, number: int) -> HttpResponse:
     is_review = results.has_reviewed_progress(publication)
     if is_review:  # the stored order is that of the ranks that the units can still get
         rows.sort(key=lambda row: (row["bloc"] or "", row["unit"]))
-    newer = publication_in_force(publication.round)
+    earlier = _publications().filter(round=publication.round, pk__lt=publication.pk).last()
     context = {
         "publication": publication,
         "units": rows,
         "is_review": is_review,
         "has_ranks": _has_ranks(publication),
-        "newer": newer if newer and access.reads_summary(newer) else None,
+        **_age_context(access, publication),
+        "changes": changed_results(access, earlier, rows) if earlier and access.reads_summary(earlier) else (),
         "has_details": access.reads_details(publication),
         "audiences": audiences if access.is_head else (),
         "warnings": published_warnings(access, publication),
-        "age": age_of(publication),
     }
     with words_of(year):
         return render(request, "summary.html", context)
@@ -154,8 +156,15 @@ def account(request: Request, number: int, unit: str) -> HttpResponse:
         "sentences": sentences,
         "lines": lines,
         "is_open_june": is_open_june,
+        **_age_context(access, publication),
     }
     return render(request, "account.html", context)
+
+
+def _age_context(access: Access, publication: Publication) -> dict[str, Any]:
+    """Return whether a publication is replaced or outdated, and the one in force if the reader may see it."""
+    newer = publication_in_force(publication.round)
+    return {"age": age_of(publication), "newer": newer if newer and access.reads_summary(newer) else None}
 
 
 def _lines_without_ranges(result: cr.Result) -> Iterator[tuple[int, str]]:
@@ -187,7 +196,7 @@ def _own_sentences(standings: cr.Standings, published: dict[str, Any], *, names_
     if any(today[key] != published.get(key) for key in ("class_title", "awards")):
         return []  # A later correction decides otherwise, so today's reasons would contradict the publication.
     paper: Literal["account", "staff_form"] = "account" if names_rivals else "staff_form"
-    return cr.conclude(standings).why(unit, paper=paper, language=language()).splitlines()
+    return results.decide(standings).why(unit, paper=paper, language=language()).splitlines()
 
 
 def _has_ranks(publication: Publication) -> bool:

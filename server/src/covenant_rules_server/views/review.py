@@ -20,6 +20,7 @@ from covenant_rules_server.state.keys import period_of
 from covenant_rules_server.state.permissions import FormRights
 from covenant_rules_server.state.progress import Status
 from covenant_rules_server.state.questions import questionnaire
+from covenant_rules_server.state.refusals import withholds_points
 from covenant_rules_server.views.form_rows import form_sections
 from covenant_rules_server.views.form_steps import form_steps
 from covenant_rules_server.views.guards import Request, finds_round
@@ -59,7 +60,7 @@ def review(request: Request, unit: str) -> HttpResponse:
         "is_six_months": snapshot.is_six_months,
         "gap_count": gaps_by_period.total(),
     }
-    if request.round.kind != Round.Kind.TARGETS:  # registered targets earn no points
+    if request.round.kind != Round.Kind.TARGETS and not withholds_points(snapshot, unit):  # targets earn no points
         context["card"] = results.scorecard(snapshot, unit, SELF)
         context["awaited"] = awaited_figures(snapshot, unit)
     try:  # say in advance why handing in would be refused

@@ -17,6 +17,7 @@ from django.http import HttpResponse
 from django.http.response import HttpResponseBase
 from django.shortcuts import redirect, render
 from django.utils.translation import gettext as _
+from django.views.decorators.http import require_POST
 
 from covenant_rules_server.advice import explain, explain_cause
 from covenant_rules_server.forms.assigned_target import proposed_target
@@ -25,23 +26,23 @@ from covenant_rules_server.forms.links import LinkingForm
 from covenant_rules_server.forms.new_link import NewLinkForm
 from covenant_rules_server.forms.open_rows import is_row_of, open_rows
 from covenant_rules_server.forms.shared_rule import SharedRuleForm
-from covenant_rules_server.forms.staff import counts_staff
 from covenant_rules_server.forms.target_groups import reworded_targets
 from covenant_rules_server.forms.uploads import UploadForm
-from covenant_rules_server.forms.years import RoundForm, YearForm, changes_of
+from covenant_rules_server.forms.years import RoundForm, YearForm, changes_of, check_deadlines
 from covenant_rules_server.models import Round
 from covenant_rules_server.services import editions, years
 from covenant_rules_server.services.rounds import possible_rounds
 from covenant_rules_server.state.ballots import outdated_ballots
 from covenant_rules_server.state.differences import differences
 from covenant_rules_server.state.effects import target_changes
+from covenant_rules_server.state.preconditions import NO_HEAD, counts_staff, unconfirmed_sources
 from covenant_rules_server.state.questions import sample_rows
 from covenant_rules_server.state.references import strayed_references
 from covenant_rules_server.state.renames import doubts
 from covenant_rules_server.state.rounds_due import due_round
 from covenant_rules_server.state.rules import Rules
 from covenant_rules_server.state.snapshots import Snapshot
-from covenant_rules_server.state.sources import award_failures, failures, linkable_publications, newer_publications
+from covenant_rules_server.state.sources import failures, linkable_publications, newer_publications
 from covenant_rules_server.views.errors import error_response, shown_as_message
 from covenant_rules_server.views.guards import Request, actor, for_head, posted
 
@@ -82,8 +83,8 @@ def edit(request: Request, form_class: Callable[..., DraftForm], **arguments: ob
     """Show or save one of the forms that edit the draft. *arguments* go to the form, such as a criterion's `name`."""
     year = request.round.year
     draft = editions.draft_of(year)
-    if draft.rules.award_errors and form_class not in (TextsForm, UploadForm):  # only these can replace the awards
-        messages.error(request, "\n".join(award_failures(draft.rules, for_head=True)))
+    if draft.rules.lacks_awards and form_class not in (TextsForm, UploadForm):  # only these can replace the awards
+        messages.error(request, "\n".join(failures(draft.rules, for_head=True)))
         return redirect("edit_texts", request.round.pk)
     form = form_class(posted(request), request.FILES or None, draft, **arguments)
     # The draft was edited since the page was opened. Its fields may belong to other rows now, so it is not shown again.
@@ -91,7 +92,7 @@ def edit(request: Request, form_class: Callable[..., DraftForm], **arguments: ob
         return error_response(request, HTTPStatus.OK, str(form.non_field_errors()[0]), back=request.get_full_path())
     if form.is_valid():
         with shown_as_message(request):
-            is_in_force = editions.propose(actor(request), year, form.edited)
+            is_in_force = editions.propose(actor(request), year, form.edited, replaces_table=form.replaces_table)
             messages.warning(request, explain(form.warnings, located=form.locates_errors))
             messages.warning(request, "\n".join(form.notices))
             if not is_in_force:  # it waits as a proposal, so lead on to the review of its effects
@@ -139,6 +140,7 @@ def changes(request: Request) -> HttpResponse:
         "form": form,
         "rules": draft.rules,
         "titles": draft.rules.titles,
+        "criteria": editions.table_changes(year, draft),
         "warnings": _new_warnings(Snapshot.of(request.round).rules, draft.rules),
         "reworded_targets": reworded_targets(draft),
         "differences": differences(Snapshot.of(request.round).rules, draft.rules),
@@ -154,13 +156,26 @@ def changes(request: Request) -> HttpResponse:
             if request.method == "POST":
                 messages.info(request, _("Chưa áp dụng: xin xem tác động bên dưới rồi bấm Áp dụng."))
             context["review"] = review
-            # Warn if no recorded violation would be left, and list the units' targets that would change.
-            kept_violations = review.facts.get("violations") or draft.rules.facts().get("violations")
-            context["drops_violations"] = current.facts().get("violations") and not kept_violations
-            context["levels"] = list(target_changes(current, review.draft.rules, review.renames))
+            levels = target_changes(current, review.draft.rules, review.renames)
+            context["new_levels"] = [level for level in levels if level not in review.removals]
             # Compare again, now with the recorded facts as they would be carried over.
             context["differences"] = differences(current, draft.rules.with_facts(review.facts))
     return render(request, "changes.html", context)
+
+
+@for_head
+@require_POST
+def confirm(request: Request) -> HttpResponse:
+    """Take the head's word that nobody on the list heads the agency, or that outdated sources still count."""
+    year = request.round.year
+    if NO_HEAD in request.POST:
+        years.confirm(actor(request), year, [NO_HEAD], _("Không ai trong danh sách là người đứng đầu"))
+    else:
+        unconfirmed = unconfirmed_sources(year, Snapshot.of(request.round).rules)
+        for key in unconfirmed.keys() & request.POST.getlist("source"):
+            years.confirm(actor(request), year, [key], _("Giữ kết quả cũ: {}").format(unconfirmed[key]))
+    messages.success(request, _("Đã lưu."))
+    return redirect("home", request.round.pk)
 
 
 @for_head
@@ -172,6 +187,7 @@ def settings(request: Request) -> HttpResponse:
     missing_kinds = [kind for kind in possible_rounds(Snapshot.of(request.round).rules) if kind not in present_kinds]
     year_form = YearForm(posted(request), year, missing_kinds)
     round_forms = [RoundForm(posted(request), instance=round_, prefix=str(round_.pk)) for round_ in rounds]
+    check_deadlines(round_forms)
     if not all(form.is_valid() for form in (year_form, *round_forms)):
         return render(request, "settings.html", {"form": year_form, "dates": round_forms})
 

@@ -16,10 +16,10 @@ from django.shortcuts import redirect, render
 from django.utils.translation import gettext as _
 
 from covenant_rules_server.forms.accounts import AccountForm, JoinForm, SignInForm, explain_passwords
-from covenant_rules_server.models import Event, Invitation, Member, Membership
+from covenant_rules_server.models import Event, Invitation, Member, Membership, Year
 from covenant_rules_server.services import accounts
 from covenant_rules_server.services.acts import Actor
-from covenant_rules_server.state.rounds_due import due_round
+from covenant_rules_server.state.rounds_due import due_round, year_in_hand
 from covenant_rules_server.state.snapshots import Snapshot
 from covenant_rules_server.views.guards import PERSON, Request, actor, posted
 from covenant_rules_server.wording import spoken
@@ -44,7 +44,8 @@ class SignInView(LoginView):
 @login_not_required
 def join(request: HttpRequest, key: str) -> HttpResponse:
     """Let in whoever has a shared link, and ask for the name under which their acts are kept."""
-    link = Membership.objects.filter(member__key=key).last()
+    year = year_in_hand(Year.objects.filter(memberships__member__key=key))
+    link = Membership.objects.filter(member__key=key, year=year).last()
     if link is None or link.year is None:
         raise Http404
     form = JoinForm(posted(request))

@@ -86,10 +86,7 @@ def own_years(request: Request) -> HttpResponse:
 def board(request: Request) -> HttpResponseBase:
     """Show all blocs of one year: how far they are, who is late, and who leads. Or give that as a paper."""
     editions = list(dict.fromkeys(Year.objects.values_list("edition", flat=True)))
-    # By default, the latest edition in which a form was signed: one bloc that prepares next year must not hide those
-    # that are finishing this one.
-    under_way = Year.objects.filter(rounds__signature__isnull=False).values_list("edition", flat=True).first()
-    edition = request.GET.get("edition") or under_way or next(iter(editions), "")
+    edition = request.GET.get("edition") or _edition_in_hand()
     rows = [_bloc_row(Access.of(request.user, year), year) for year in Year.objects.filter(edition=edition)]
     if "paper" in request.GET:
         kind = Round.Kind.MIDYEAR if request.GET["paper"] == Round.Kind.MIDYEAR else Round.Kind.FINAL
@@ -118,7 +115,9 @@ def new_year(request: Request) -> HttpResponse:
         context = {"title": _("Mở khối mới"), "form": form, "starter": starter, "starters": STARTERS}
         return render(request, "new_year.html", context | {"button": _("Tiếp tục") if starter else _("Đọc bảng điểm")})
     typed = form.cleaned_data
-    settings = {name: typed[name] for name in ("title", "edition", "rates_persons") if typed.get(name)}
+    settings = {name: typed[name] for name in ("title", "edition", "rates_persons") if typed.get(name) is not None}
+    if starter == PROVINCE:
+        settings["rates_persons"] = False
     # A province only ranks what its blocs published at the year's end, so it needs no other round.
     year = year_services.set_up_year(actor(request), form.draft, year_end_only=starter == PROVINCE, **settings)
     if isinstance(form, TableYearForm):
@@ -158,7 +157,8 @@ def next_year(request: Request) -> HttpResponse:
     linked = Snapshot.of(successor.final_round()).rules.sources
     if unlinked := Snapshot.of(request.round).rules.sources.keys() - {LAST_YEAR, *linked}:
         message = _("Khi có kết quả của năm mới, nối lại ở “Kết quả lấy từ nơi khác”: {}.")
-        messages.warning(request, message.format(", ".join(sorted(unlinked))))
+        labels = Snapshot.of(request.round).rules.source_labels
+        messages.warning(request, message.format("; ".join(sorted(spoken(labels[name]) for name in unlinked))))
     # Units that were not ranked stay so, which the head may not want in the new year.
     registrations = Snapshot.of(successor.final_round()).rules.bloc.registrations
     if unranked := [spoken(registration.title) for registration in registrations if registration.unranked_because]:
@@ -166,6 +166,20 @@ def next_year(request: Request) -> HttpResponse:
             request, _("Vẫn không xếp hạng như năm trước; bấm tên đơn vị để đổi: {}.").format("; ".join(unranked))
         )
     return redirect("setup", due_round(successor).pk)
+
+
+def _edition_in_hand() -> str:
+    """Return the latest edition in which a form was signed, or the one before while a bloc is still finishing that.
+
+    One bloc that prepares next year must not hide those that are finishing this one.
+    """
+    latest = Year.objects.filter(rounds__signature__isnull=False).first() or Year.objects.first()
+    if latest is None:
+        return ""
+    for previous in Year.objects.filter(successors__edition=latest.edition):
+        if not publication_in_force(previous.final_round()):
+            return previous.edition
+    return latest.edition
 
 
 def _publications(rows: list[BlocRow], kind: str) -> list[Publication]:
@@ -192,6 +206,8 @@ def _summary_paper(request: Request, edition: str, kind: str) -> HttpResponseBas
     )[OVERVIEW]
     # Before the download, warn of blocs that rest on replaced results, and repeat each bloc's own warnings.
     warnings = outdated_warnings(covered.outdated)
+    notice = _("{} chấm theo tháng, quý và không có đợt sơ kết, nên không có trong bảng tổng hợp này.")
+    warnings += [notice.format(title) for title in covered.by_periods]
     for publication in covered.published:
         year = publication.round.year
         of_bloc = published_warnings(Access.of(request.user, year), publication)
@@ -228,7 +244,7 @@ def _bloc_row(access: Access, year: Year) -> BlocRow:
     except cr.CovenantError as error:  # such as a missing plugin, which must not hide the other blocs
         return BlocRow(year.current_round(), access, problem=explain_error(error))
     late = _late_rounds(access, year)
-    publication = None if year.rates_persons else results.latest_publication(year)  # ratings of persons are private
+    publication = None if year.is_private else results.latest_publication(year)  # ratings of persons are private
     summary = results.summary_of(publication) if publication else []
     counts = [(status, statuses.count(status)) for status in Status if status in statuses]
     leaders = [row for row in summary if row["rank"] == 1 or row["awards"]]

@@ -4,9 +4,11 @@ from argparse import ArgumentParser
 from pathlib import Path
 from typing import Any
 
+from django.conf import settings
 from django.core.management import BaseCommand
 
 from covenant_rules_server.models import Event
+from covenant_rules_server.services import accounts
 from covenant_rules_server.storage import backups, database
 
 
@@ -25,4 +27,7 @@ class Command(BaseCommand):
         database.open_database()
         replaced = backups.restore(options["file"])
         Event.objects.create(kind=Event.Kind.RESTORE, text=options["file"].name)
-        return f"Đã khôi phục. Dữ liệu trước đó / restored; the data before: {damaged or replaced}"
+        notices = [f"Đã khôi phục. Dữ liệu trước đó / restored; the data before: {damaged or replaced}"]
+        if accounts.offer_first_run(settings.PUBLIC_URL):  # the restore has ended any earlier link
+            notices.append(f"Tạo tài khoản quản trị / create the administrator: {accounts.first_run_file()}")
+        return "\n".join(notices)

@@ -1,0 +1,79 @@
+"""What a round has stored that the library refuses: in its texts, on a unit's form, or in the meeting's decisions.
+
+An earlier release may have accepted it. The round then opens as it was read, and says what to mend. Its publications
+stay, and only new results are withheld.
+"""
+
+from __future__ import annotations
+
+import covenant_rules as cr
+from django.utils.translation import gettext as _
+
+from covenant_rules_server.advice import explain
+from covenant_rules_server.errors import RefusedError
+from covenant_rules_server.models import Round
+from covenant_rules_server.state import results
+from covenant_rules_server.state.caching import MAX_YEARS, cached
+from covenant_rules_server.state.reports import stored_reading
+from covenant_rules_server.state.snapshots import Snapshot
+from covenant_rules_server.state.sources import failures
+from covenant_rules_server.wording import spoken
+
+
+def refusals_of_form(snapshot: Snapshot, unit: str) -> list[cr.Diagnostic]:
+    """Return why figures that count for a unit are refused."""
+    if snapshot.round.kind == Round.Kind.TARGETS:
+        return []
+    return stored_reading(snapshot.rules, results.group_of(snapshot, unit)).refusals
+
+
+@cached(MAX_YEARS)
+def refused_forms(snapshot: Snapshot) -> list[str]:
+    """Return the units whose figures are refused."""
+    units = (registration.unit for registration in snapshot.rules.bloc.registrations)
+    return [unit for unit in units if refusals_of_form(snapshot, unit)]
+
+
+@cached(MAX_YEARS)
+def refused_decisions(snapshot: Snapshot) -> tuple[cr.Diagnostic, ...]:
+    """Return why ballots or decisions of the meeting are refused, which only the results show."""
+    policy = snapshot.rules_with_facts.bloc.awards
+    if snapshot.round.kind == Round.Kind.FINAL and policy and (policy.year.ballots or policy.year.decided):
+        try:
+            cr.conclude(results.standings(snapshot))
+        except cr.SpecError as error:
+            return tuple(error.diagnostics)
+    return ()
+
+
+def withholds_points(snapshot: Snapshot, unit: str) -> bool:
+    """Say whether the points of a unit rest on something that is refused. Those on awards do not."""
+    rules = snapshot.rules
+    if any(not (refusal.span and refusal.span.file.startswith("awards")) for refusal in rules.refusals):
+        return True
+    return bool(refused_forms(snapshot) if rules.depends_on_others(unit) else refusals_of_form(snapshot, unit))
+
+
+def form_notices(snapshot: Snapshot, unit: str) -> list[str]:
+    """Return what to mend on the form of a unit."""
+    rules = snapshot.rules
+    notice = _("Phiếu của {} có số liệu mà phiên bản này không nhận. Hãy sửa; nếu phiếu đã khóa thì trả lại trước.")
+    reasons = explain(refusals_of_form(snapshot, unit), names=rules.names).splitlines()
+    return [f"{notice.format(spoken(rules.titles[unit]))} {reason}" for reason in reasons]
+
+
+def what_to_mend(snapshot: Snapshot) -> list[str]:
+    """Return, for whoever oversees a round, what to mend on its forms and in its decisions."""
+    rules = snapshot.rules_with_facts
+    forms = [notice for unit in refused_forms(snapshot) for notice in form_notices(snapshot, unit)]
+    decisions = explain(refused_decisions(snapshot), names=rules.names).splitlines()
+    return [*forms, *decisions]
+
+
+def check_results(snapshot: Snapshot) -> None:
+    """Refuse to give out new results while something is to be mended. The reasons are on the round's own page."""
+    notices = failures(snapshot.rules_with_facts)
+    if what_to_mend(snapshot):
+        notices.append(_("Còn số liệu, phiếu bầu hoặc quyết định phải sửa; Trưởng khối xem ở “Bảng chung”."))
+    if notices:
+        raise RefusedError("\n".join(notices))

@@ -1,0 +1,97 @@
+"""What a change of the set-up removes or overwrites. The head sees this list before the change comes into force."""
+
+from __future__ import annotations
+
+from collections import defaultdict
+from collections.abc import Iterator, Mapping
+from typing import Any
+
+import covenant_rules as cr
+from django.utils.translation import gettext as _
+
+from covenant_rules_server.state.differences import NOTHING, Difference, describe, titles_of
+from covenant_rules_server.state.effects import target_changes
+from covenant_rules_server.state.facts import TABLES
+from covenant_rules_server.state.renames import Renames
+from covenant_rules_server.state.rule_sentences import sample_rows
+from covenant_rules_server.state.rules import Rules, as_compared
+from covenant_rules_server.wording import spoken
+
+
+def removals(old: Rules, new: Rules, renames: Renames) -> list[Difference]:
+    """Return the targets, facts and votes that the *old* rules hold and the *new* ones do not, both with their facts.
+
+    Figures are not among them. The head is asked what became of their rows, and `effects` names those that misfit.
+    """
+    targets = [change for change in target_changes(old, new, renames) if change.old != NOTHING]
+    return [*targets, *_lost_rows(old, new, renames), *_lost_votes(old, new, renames)]
+
+
+def _lost_rows(old: Rules, new: Rules, renames: Renames) -> Iterator[Difference]:
+    """Yield each row of facts, such as a violation, that is gone. A person who moves to another unit is not."""
+    old_facts = old.facts()
+    new_facts = new.facts()
+    for name, table in TABLES.items():
+        kept = [_identity(row, Renames()) for row in table.rows(new_facts.get(name))]
+        for row in table.rows(old_facts.get(name)):
+            if _identity(row, renames) not in kept:
+                cells = [value for column, value in row.items() if column not in ("person", "leader")]
+                yield Difference(str(table.title), describe(cells, titles=titles_of(old)), NOTHING)
+
+
+def _identity(row: Mapping[str, Any], renames: Renames) -> Any:
+    if "person" in row:
+        return row["person"]
+    return as_compared({column: renames.unit(value) if column == "unit" else value for column, value in row.items()})
+
+
+def _lost_votes(old: Rules, new: Rules, renames: Renames) -> Iterator[Difference]:
+    """Yield each candidate's counted votes that are gone or replaced."""
+    new_ballots = new.facts().get("ballots") or {}
+    for ballot, tally in (old.facts().get("ballots") or {}).items():
+        titles = titles_of(old)
+        kept = (new_ballots.get(ballot) or {}).get("votes") or {}
+        for candidate, votes in (tally.get("votes") or {}).items():
+            now = str(kept.get(renames.unit(candidate), NOTHING))
+            if now != str(votes):
+                yield Difference(f"{titles.get(ballot, ballot)}, {titles.get(candidate, candidate)}", str(votes), now)
+
+
+def replaced_criteria(old: Rules, new: Rules) -> list[Difference]:
+    """Return each criterion that is scored or worded otherwise, goes or comes. They are paired by their titles."""
+    before = _criteria_in_words(old)
+    after = _criteria_in_words(new)
+    new_ids = cr.pair_by_title(_titles(old), _titles(new))
+    changes = []
+    for name, words in before.items():
+        new_words = after.pop(new_ids.get(name, ""), NOTHING)
+        if new_words != words:
+            changes.append(Difference(spoken(old.bloc.covenant.nodes[name].title), words, new_words))
+    added = (Difference(spoken(new.bloc.covenant.nodes[name].title), NOTHING, words) for name, words in after.items())
+    return [*changes, *added]
+
+
+def reopened_rows(old_rows: list[dict[str, Any]], new_rows: list[dict[str, Any]]) -> list[Difference]:
+    """Return the open rows of an uploaded table that were settled, or were not there."""
+    still_open = {row["title"] for row in old_rows}
+    reopened = (row for row in new_rows if row["title"] not in still_open)
+    return [Difference(row["title"], NOTHING, _("dòng chưa rõ, cần xác nhận")) for row in reopened]
+
+
+def _titles(rules: Rules) -> dict[str, list[tuple[str, ...]]]:
+    """Describe each criterion by its title, and to tell namesakes apart, also with its id."""
+    criteria = rules.bloc.covenant.criteria
+    return {criterion.id: [(criterion.title.vi,), (criterion.title.vi, criterion.id)] for criterion in criteria}
+
+
+def _criteria_in_words(rules: Rules) -> dict[str, str]:
+    """Return the points and the rule of each criterion, as a unit's form prints them."""
+    sentences = defaultdict(list)
+    number = ""
+    for row in sample_rows(rules):
+        if row.number:  # a row without a number belongs to the heading above it
+            number = row.number
+            sentences[number].append(_("{} điểm").format(row.points))
+        sentences[number].append(row.how)
+    criteria = rules.bloc.covenant.criteria
+    return {criterion.id: "; ".join(filter(None, dict.fromkeys(sentences[criterion.id]))) for criterion in criteria}
