@@ -50,7 +50,7 @@ def points_and_warned_lines(bloc):
         ("-|Điểm trừ về báo cáo|-5|3;-|Nộp chậm|-2|2;-|Sai mẫu|-1|1", 10 - 3 - 2 - 1, 4),
         ("a|Điểm trừ về báo cáo|-5|2;-|Nộp chậm|-2|2", 10 - 2 - 2, 4),
         ("a|Điểm trừ về báo cáo|-3|3;-|Nộp chậm|-2|2;-|Sai mẫu|-1|1", 10 - 3 - 2 - 1, 4),
-        ("a|Điểm trừ||;-|Nộp chậm|2|2", 10 - 2, 5),
+        ("a|Điểm trừ||;-|Nộp chậm||2", 10 - 2, 5),
         ("-|Có sáng kiến cộng 2 điểm||2", 2, 4),
         (PLAIN_PENALTY, 2, 4),
         ("a|Điểm thưởng về thành tích|+6|2;-|Mô hình mới|2|;-|Xong trước hạn|3|", 2, 4),
@@ -78,6 +78,8 @@ def test_the_standard_or_another_sum_confirms_nothing(load, sums, lines):
     [
         ("-|Nộp chậm|-2|2;+|Sai mẫu|-2|2", 6),
         ("-|Nộp chậm|-5|2;-|Sai mẫu|-5|2", 6),
+        ("a|Điểm trừ||;-|Nộp chậm|2|2", 8),
+        ("a|Điểm trừ||3;-|Nộp chậm|-2|", 7),
         ("a|Kế hoạch|6|6;b|Sơ kết|4|4;c|Điểm thưởng|+3|3;+|Sáng kiến|+2|2;+|Mô hình|+1|1", 10 + 3),
         ("-|Nộp chậm|-5|2;-|Sáng kiến|+2|2", 10),
         ("-|Nộp chậm|-2|2;-|Sai mẫu|-1|1;-|Vắng họp|-1|1", 6),

@@ -23,7 +23,7 @@ from fractions import Fraction
 from itertools import accumulate, pairwise
 
 from covenant_rules.compiled.covenant import Criterion
-from covenant_rules.office.drafting.words import PATTERNS, N, number, says
+from covenant_rules.office.drafting.words import PATTERNS, N, number, says, sign_of_heading
 from covenant_rules.office.forms.scoring_lists import (
     Scores,
     amounts_in_words,
@@ -33,6 +33,8 @@ from covenant_rules.office.forms.scoring_lists import (
 )
 from covenant_rules.office.forms.scoring_rows import Node
 from covenant_rules.office.scoring_tables.rows import PrintedRow
+
+_MINUS = ("-", "–", "−")
 
 
 def possible_subtotals(
@@ -96,19 +98,22 @@ def _explains_score(row: PrintedRow, score: Fraction) -> bool:
     return any(score % amount == 0 for amount in amounts if amount)
 
 
-def prints_own_sign(row: PrintedRow, sign: int) -> bool:
-    """Say whether a row prints a bonus (*sign* 1) or a penalty (-1) itself: as `-2`, in such a column, or in words."""
+def printed_signs(row: PrintedRow) -> set[int]:
+    """Return 1 if a row prints a bonus, and -1 if a penalty: as `-2`, in such a column, in words or as a heading."""
     columns = row.table.columns
-    cells = (row.points_text, row.cell(columns.bonus))
-    takes = any(cell.startswith(tuple("-–−")) for cell in cells) or bool(row.cell(columns.penalty))
-    adds = row.points_text.startswith("+") or (bool(row.cell(columns.bonus)) and not takes)
-    for amount in re.finditer(
-        PATTERNS["amount"].expression, f"{row.text}\n{row.cell(columns.method)}".casefold()
-    ):
-        is_loss = bool(amount["loss"]) or amount["sign"] == "-"
-        takes |= is_loss
-        adds |= not is_loss
-    return takes if sign < 0 else adds
+    signs = set()
+    if row.points_text.startswith(("+", *_MINUS)):
+        signs.add(1 if row.points_text.startswith("+") else -1)
+    if bonus := row.cell(columns.bonus):  # one column may hold both kinds
+        signs.add(-1 if bonus.startswith(_MINUS) else 1)
+    if row.cell(columns.penalty):
+        signs.add(-1)
+    if heading := sign_of_heading(row.title):
+        signs.add(1 if heading == "bonus" else -1)
+    words = f"{row.text}\n{row.cell(columns.method)}".casefold()
+    for amount in re.finditer(PATTERNS["amount"].expression, words):
+        signs.add(-1 if amount["loss"] or amount["sign"] == "-" else 1)
+    return signs
 
 
 def fit_standard(
