@@ -50,7 +50,7 @@ def settle_drafts(
             history = evolve(history, self_scored=frozenset(own))
         settlements.append((draft, settle(evidence, history)))
     # Drafts change only now, since a later stage is compared with the earlier ones as they were written.
-    errors = {}
+    errors: dict[object, Diagnostic] = {}
     for draft, settlement in settlements:
         for error in _located_refusals(draft, settlement):
             errors.setdefault(
