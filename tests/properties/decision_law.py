@@ -94,6 +94,10 @@ def _judge(year, decision, rivals):
         return "held", "agrees with the rows above it, which would be refused beside another number"
     if any(not name_of(row) for row in ignoring):
         return "held", "is set aside by leave"
+    if any(
+        row["measure"].startswith(f"{decision['measure']}@") for row in year.rows if kind_of(row) == "not_applicable"
+    ):
+        return "held", "holds outside a meeting's exception, where a period's row says the same"
     if _equals_its_periods(year, decision, ignoring):
         return "held", "is absorbed by its periods, whose mean is equal"
     counted = year.standings[unit].card.total

@@ -56,5 +56,7 @@ def test_entered_points_are_told_and_nothing_is_called_missing(seed):
         # A criterion is not printed where one entry stands for its whole content.
         printed = {row["id"]: row["sentences"] for row in ledger.to_dict("en")["rows"]}
         for node, period, points in entered_by(result.unit, year.rows):
-            if node in printed and period in evidence.participation.counted_periods:
+            # Points that only confirm an exemption are taken out before scoring.
+            is_kept = f"{node}@{period}" in evidence.report.stated
+            if is_kept and node in printed and period in evidence.participation.counted_periods:
                 assert points in points_in(printed[node]), (result.unit, node, period)

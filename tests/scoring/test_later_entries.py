@@ -108,6 +108,23 @@ def test_a_later_change_under_agreed_points_is_refused_with_both_rows(later):
     assert refusal.value.bloc is not None, "the year must open to be mended"
 
 
+def test_points_that_confirm_a_ceiling_lose_no_tie_by_the_bonus():
+    lines = [
+        m.Line(award="core.percentage", from_={"value": "rate"}),
+        m.Line(bonus="core.per_case", with_={"each": 1}, from_={"count": "ideas"}, at_most=5),
+    ]
+    criterion = m.Criterion("c", "Work", 100, lines=lines, limits=m.Limits(ceiling=100))
+    ranking = m.Ranking("competition", "rounded", "shared", tie_breakers=["bonus"])
+    reports = [
+        {"unit": "better", "rate": 100, "ideas": 4, "agreed:c": 100, "note": "Minutes 7"},
+        {"unit": "worse", "rate": 98, "ideas": 2},
+    ]
+
+    standings = cr.score(cr.load(cr.covenant_of("Tie", [criterion], ranking=ranking), reports=reports))
+
+    assert [standings[unit].rank for unit in ("better", "worse")] == [1, 2]
+
+
 def test_a_program_may_give_the_order_of_its_rows():
     bloc = cr.load(tasks())
     entries = rows({"points:1": 100, "points:a": 50, "points:b": 20})

@@ -98,7 +98,9 @@ def _points_around_step(
     formulas = _formulas_around_step(covenant, rows, key, kind)
     values = evaluate_with_generated_code(formulas, evidence).values()
     points = {}
-    for period, before, after in zip(covenant.period_ids, values[::2], values[1::2], strict=True):
+    # Where one period is scored alone, the others have no weight and no formula.
+    scored = [period.id for period in covenant.periods if period.weight]
+    for period, before, after in zip(scored, values[::2], values[1::2], strict=True):
         if period in evidence.participation.counted_periods:
             if before.exact is None or after.exact is None:
                 return {}

@@ -70,13 +70,22 @@ def settle(evidence: UnitEvidence, history: History) -> Settlement:
 
 
 def hides_tie_breaker(covenant: Covenant, row: str) -> bool:
-    """Say whether a *row* is for a content's period, and so would hide a criterion that breaks ties."""
+    """Say whether the points of a *row* would hide something that breaks ties.
+
+    That is a criterion inside a content's period, or the bonus or penalty that a floor or ceiling took away.
+    """
     name, _, period = row.partition("@")
-    node = covenant.nodes[name]
-    if not period or not isinstance(node, Content):
+    breakers = covenant.ranking.tie_breakers
+    if not breakers:
         return False
-    compared = {breaker.node for breaker in covenant.ranking.tie_breakers}
-    return any(criterion.id in compared for criterion in node.criteria)
+    node = covenant.nodes[name]
+    criteria = node.criteria if isinstance(node, Content) else ()
+    if any(breaker.what in ("bonus", "penalty") for breaker in breakers):
+        limits = [part.limits for part in (node, *criteria)]
+        if any(each.floor is not None or each.ceiling is not None for each in limits):
+            return True
+    compared = {breaker.node for breaker in breakers}
+    return bool(period) and any(criterion.id in compared for criterion in criteria)
 
 
 class _Settler:
