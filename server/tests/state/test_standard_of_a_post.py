@@ -16,7 +16,7 @@ POSTS = ("clerk", "leader")
 
 
 def own(post):
-    return m.Criterion(post, post, 70, graded=1, not_applicable="drop")
+    return m.Criterion(post, post, 70, graded=1)
 
 
 JOINT = [m.Content("2", "Kết quả", 70, [own(post) for post in POSTS])]
@@ -43,7 +43,10 @@ def test_a_year_with_posts_is_published_with_the_standard_of_one_post(database, 
         "binh": {"conduct": "17", "party": "10", "leader": "35"},
     }
     for unit, values in marks.items():
-        account(unit, (year, "unit", unit)).at(year.final_round()).fill(unit, values, "theo hồ sơ", then="hand-in")
+        rated = account(unit, (year, "unit", unit)).at(year.final_round())
+        form = rated.get(f"units/{unit}").text
+        assert [post for post in POSTS if post in form] == [post for post in POSTS if post in values]
+        rated.fill(unit, values, "theo hồ sơ", then="hand-in")
     head.approve("an", "binh")
     head.publish()
 

@@ -26,6 +26,7 @@ from covenant_rules.files.tabular.values import may_be_thousands, parse_value
 from covenant_rules.files.tabular.vocabulary import Vocabulary
 from covenant_rules.formula.quantity import Quantity, Unit, day_text, unambiguous_text
 from covenant_rules.formula.typed_numbers import TWO_READINGS, has_percent_sign, with_sign_if_small
+from covenant_rules.text.arguments import refuse_text_as_reports
 from covenant_rules.text.diagnostics import (
     Diagnostic,
     Findings,
@@ -96,7 +97,7 @@ def read_value(text: str, quantity: Quantity | None = None, *, title: str = "") 
 
 def read_entries(
     bloc: Bloc,
-    reports: str | PathLike[str] | bytes | None = None,
+    reports: PathLike[str] | bytes | None = None,
     *,
     name: str = "reports",
     carry: bool = False,
@@ -105,8 +106,8 @@ def read_entries(
 
     Args:
         bloc: the covenant with its registered units.
-        reports: a file or its bytes, a folder of files, or the folder of a bloc-year. By default the reports
-            that *bloc* has, in which lists of tasks are already sums.
+        reports: the bytes of a file, or the `Path` of a file, a folder of files or a bloc-year. By default the
+            reports that *bloc* has, in which lists of tasks are already sums.
         name: what bytes are called in diagnostics. Like a file name, it may say whose table it is.
         carry: whether to read an Excel form that an edit of the covenant has outdated, as `form --prefill` does.
             Show the warnings to a person: W940 names each answer that is left out, and W941 each to check.
@@ -123,6 +124,7 @@ def read_entries(
     """
     if reports is None:
         return Entries(tuple(_figure_rows(bloc)))
+    refuse_text_as_reports(reports)
     source: Path | Given = Given(name, reports) if isinstance(reports, bytes) else Path(reports)
     if isinstance(source, Path) and source.is_dir():
         # The folder of a bloc-year has its reports inside; any other is itself a folder of reports.
