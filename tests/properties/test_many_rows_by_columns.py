@@ -200,7 +200,7 @@ def test_suspect_rows_of_the_readmes_covenant_leave_the_others_quick(spelling):
     covenant, _ = year_of(ids, 240, dice)
     rows = rows_of(ids, 240, dice, [spelling])
     rows[50]["files"] = 0.45
-    rows[100]["output"] = "4.500"
+    rows[100]["output"] = "4.500,0"
     rows[150]["late"] = None
     rows.insert(200, rows[0] | {"unit": "Tổng cộng"})
 
