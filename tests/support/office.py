@@ -55,11 +55,11 @@ MEASURES = {
 
 
 def draw_figures(random):
-    """Return figures by unit and measure, with gaps, and now and then a percentage held as a fraction."""
+    """Return figures by unit and measure, with gaps, and now and then a rate under 1 %."""
     figures = {}
     for unit in UNITS:
         figures[unit] = {
-            "ho_so": Decimal(random.choice([95, *random.sample(range(8000, 10000), 7)])) / 100,
+            "ho_so": Decimal(random.choice([45, *random.sample(range(8000, 10000), 7)])) / 100,
             "thu": random.randrange(10, 300) * 10**7,
             "vu": random.randrange(30),
             "ngay": date(2026, 1, 1) + timedelta(random.randrange(150)),
