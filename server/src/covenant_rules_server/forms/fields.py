@@ -46,11 +46,13 @@ class ValueField(forms.CharField):
         text = (super().to_python(value) or "").replace("\r\n", "\n")
         self.run_validators(text)
         try:
-            return self._as_thousands(text) or cr.read_value(text, self.quantity, title=self.unit_hint)
+            number = self._as_thousands(text) or cr.read_value(text, self.quantity, title=self.unit_hint)
         except cr.CovenantError as error:
             if number := self._as_decimal(text):  # the library refuses `95,125` as ambiguous
                 return number
             raise forms.ValidationError(explain(error.diagnostics)) from error
+        # A reported `0,75%` keeps its sign, without which it may be 75 %. A setting such as a quota needs none.
+        return number.removesuffix("%") if self.quantity is PERCENT else number
 
     def _as_decimal(self, text: str) -> str:
         """Return `95,125` as a decimal on a Vietnamese page, if the quantity has three decimals; else nothing.
@@ -103,7 +105,7 @@ class TargetField(ValueField):
         """Return the value, with its sign."""
         number = super().to_python(value)
         is_rate = self.quantity is not None and self.quantity.unit == "percent"
-        return f"{number}%" if is_rate and _has_percent_sign(value) else number
+        return f"{number.removesuffix('%')}%" if is_rate and _has_percent_sign(value) else number
 
 
 class StepField(ValueField):
