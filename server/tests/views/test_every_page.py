@@ -67,7 +67,8 @@ def year_under_the_decree():
 def raw_keys(page):
     """Return the ids, keys and codes among the words of a page."""
     main = page.main
-    for hidden in main.xpath(".//style | .//script"):
+    # The library's page of results lists its warnings as `check` prints them.
+    for hidden in main.xpath(".//style | .//script | .//section[@id='lints']"):
         hidden.drop_tree()
     return {key for key in RAW.findall(" ".join(main.itertext())) if not ENGLISH.fullmatch(key)}
 

@@ -11,9 +11,10 @@ from django.utils.translation import gettext as _
 
 from covenant_rules_server.advice import explain
 from covenant_rules_server.errors import RefusedError
-from covenant_rules_server.models import Round
+from covenant_rules_server.models import Publication, Round
 from covenant_rules_server.state import results
 from covenant_rules_server.state.caching import MAX_YEARS, cached
+from covenant_rules_server.state.publications import publication_in_force
 from covenant_rules_server.state.reports import stored_reading
 from covenant_rules_server.state.snapshots import Snapshot
 from covenant_rules_server.state.sources import failures
@@ -46,12 +47,28 @@ def refused_decisions(snapshot: Snapshot) -> tuple[cr.Diagnostic, ...]:
     return ()
 
 
+def publication_until_mended(snapshot: Snapshot) -> Publication | None:
+    """Return the publication of a round that has refused texts or figures, if nobody has changed the round since.
+
+    Its points, papers and record are no new results, so they are still given out.
+    """
+    snapshot = snapshot.whole
+    rules = snapshot.rules_with_facts
+    if not (rules.refusals or refused_forms(snapshot)):
+        return None
+    if rules.failed or rules.lacks_awards or refused_decisions(snapshot):  # no paper can be written then
+        return None
+    if results.is_as_published(snapshot):
+        return publication_in_force(snapshot.round)
+    return results.rescored_publication(snapshot)
+
+
 def withholds_points(snapshot: Snapshot, unit: str) -> bool:
     """Say whether the points of a unit rest on something that is refused. Those on awards do not."""
     rules = snapshot.rules
-    if any(not (refusal.span and refusal.span.file.startswith("awards")) for refusal in rules.refusals):
-        return True
-    return bool(refused_forms(snapshot) if rules.depends_on_others(unit) else refusals_of_form(snapshot, unit))
+    of_texts = any(not (refusal.span and refusal.span.file.startswith("awards")) for refusal in rules.refusals)
+    of_forms = refused_forms(snapshot) if rules.depends_on_others(unit) else refusals_of_form(snapshot, unit)
+    return bool(of_texts or of_forms) and not publication_until_mended(snapshot)
 
 
 def form_notices(snapshot: Snapshot, unit: str) -> list[str]:

@@ -1,11 +1,13 @@
-"""Awards that an earlier release stored and that are refused now lock nobody out, and fixing them loses nothing."""
+"""What an earlier release stored and is refused now locks nobody out, and fixing it loses nothing."""
 
 from contextlib import contextmanager
 
+import covenant_rules as cr
 import pytest
 from covenant_rules.text.semantics import undoing
 
-from covenant_rules_server.models import Publication, Sheet, Votes
+from covenant_rules_server.models import Figure, Publication, Sheet, Votes
+from covenant_rules_server.services.folders import take_folder
 from covenant_rules_server.state.caching import clear_caches
 
 from ..addresses import address, routes
@@ -18,6 +20,7 @@ pytestmark = pytest.mark.slow
 NOTICE = "không nhận một số quy định"
 CIRCLE = "percent: 25, of: award co, rounding: down, at_least: 2"
 FIXED = "at_most: 2"
+ELECTION = "\nelections: [{id: truong, title: Trưởng khối, ballot: suy-ton, seats: 1, ties: undecided}]"
 CLASSES = f"""
 classes:
   - {{id: tot, title: Tốt, points: ">= 50", otherwise: next, quota: {{{CIRCLE}, order: rank, ties: none, unused: lost}}}}
@@ -27,7 +30,7 @@ classes:
 
 @contextmanager
 def earlier_release():
-    with undoing(["quota-waits-for-its-places", "every-exception-counts"]):
+    with undoing(["quota-waits-for-its-places", "every-exception-counts", "contradictions-are-refused"]):
         yield
     clear_caches()
 
@@ -139,3 +142,79 @@ def test_units_hand_in_targets_which_are_approved_after_the_fix(database):
     fix(head)
     head.approve("a")
     assert "fewer_offences" in Sheet.objects.last().registrations
+
+
+def published_with_contradictions(folder):
+    """Return a year with the limits 0.9 and 0.8 for a per cent, and with 7 + 5 votes on 9 papers."""
+    edit(
+        folder / "covenant.yaml",
+        '1000": 10, ">= 1000": 40}}, from: {value: trees',
+        '0.8": 10, ">= 0.8": 40}}, from: {value: rate',
+    )
+    edit(folder / "covenant.yaml", "target: 100", "target: 0.9")
+    edit(folder / "awards.yaml", "\nballots:", f"{ELECTION}\nballots:")
+    with earlier_release():
+        bloc = Bloc.from_folder(folder)
+        head = bloc.enter("@head")
+        head.submit("votes", {"xa-a:suy-ton": "7", "xa-b:suy-ton": "5"})
+        head.approve(*UNITS)
+        return bloc, head, head.publish().url
+
+
+def mend_covenant(head, old, new):
+    head.change("setup/texts", {"covenant": head.get("setup/texts").form()[1]["covenant"].replace(old, new)})
+
+
+def test_a_published_year_is_mended_step_by_step_and_published_again(database, folder):
+    bloc, head, publication = published_with_contradictions(folder)
+
+    assert "Xã A 100,00" in head.get(publication).text
+    assert head.export().read("record.json") == bytes(Publication.objects.get().record)
+    assert head.get("papers?name=bien-ban.docx&pressed=1").content.startswith(b"PK")
+    assert all(cause in head.get("setup").text for cause in ("có thể là 80 %", "có thể là 90 %"))
+    mend_covenant(head, " 0.8", " 80")
+    assert "có thể là 80 %" not in head.get("setup").text
+    with pytest.raises(AssertionError, match="lại kết thúc"):  # no new refusal may be added
+        mend_covenant(head, "to: 2026-12-31", "to: 2024-12-31")
+    mend_covenant(head, "target: 0.9", "target: 90")
+    head.approve(*UNITS)
+    head.publish()
+    assert (Publication.objects.count(), "nhiều hơn mức 9 lá phiếu" in head.get().text) == (1, True)
+
+    head.submit("votes", {"xa-b:suy-ton": "2"})
+    assert "Xã B 94,44" in head.publish().text  # 80 / 90 of 50 points, and 40 + 10
+    assert [bloc.total("xa-a"), Publication.objects.count()] == [100, 2]
+
+
+def test_a_refused_folder_opens_only_the_year_that_came_from_it(database, folder):
+    bloc, _, _ = published_with_contradictions(folder)
+
+    def take():
+        with pytest.raises(cr.SpecError) as refusal:
+            cr.load(folder)
+        return take_folder(refusal.value.bloc, folder)
+
+    year, notices = take()
+    assert (year, "E319" in notices[0], Sheet.objects.count()) == (bloc.year, True, 1)
+    edit(folder / "covenant.yaml", 'edition: "2026"', 'edition: "2027"')
+    with pytest.raises(cr.SpecError, match="E319"):
+        take()
+
+
+def test_refused_figures_are_mended_one_by_one_and_no_new_one_is_taken(bloc):
+    clerk, head = bloc.enter("xa-a"), bloc.enter("@head")
+    Figure.objects.filter(measure="rate", unit__in=("xa-a", "xa-b")).update(value="0.9")
+    clear_caches()
+
+    assert all(f"Phiếu của {name} có số liệu" in head.get().text for name in ("Xã A", "Xã B"))
+    assert "Xã B có số liệu" not in clerk.get("units/xa-a").text
+    assert head.get("preview").status == 409
+    clerk.fill("xa-a", {"trees": "900"}, "sửa")
+    clerk.fill("xa-a", {"rate": "90"}, "sửa")
+    assert (bloc.total("xa-a"), "Phiếu của Xã A" in head.get().text) == (45 + 10 + 10, False)
+    assert "có thể là" in clerk.fill("xa-a", {"rate": "0,8"}, "").text
+    assert bloc.total("xa-a") == 65
+
+    bloc.enter("@appraiser").fill("xa-b", {"rate": "80"}, "theo sổ")
+    head.approve(*UNITS)
+    assert "Xã B 90,00" in head.publish().text
