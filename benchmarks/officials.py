@@ -14,7 +14,6 @@ from benchmarks.sizes import write_officials
 from benchmarks.timing import Comparison, Timing, middle_of, rounds_for, scaled, time_once
 
 OFFICIALS = 3000
-DECIMALS = 2
 
 
 def officials(folder: Path, scale: float) -> Iterator[Comparison | Timing]:
@@ -29,12 +28,12 @@ def officials(folder: Path, scale: float) -> Iterator[Comparison | Timing]:
     load_seconds, bloc = time_once(lambda: cr.load(covenant, registrations=registrations))
 
     def measure() -> Comparison:
-        seconds, _ = time_once(lambda: cr.batch(bloc, reports, ours, decimals=DECIMALS))
+        seconds, _ = time_once(lambda: cr.batch(bloc, reports, ours))
         peer_seconds, _ = time_once(
             lambda: officials_in_polars.scores(reports).sink_parquet(theirs)
         )
         tables = map(pl.read_parquet, (ours, theirs))
-        results = compare(*tables, officials_in_polars.RESULTS, DECIMALS)
+        results = compare(*tables, officials_in_polars.RESULTS)
         call = f"`batch` of {count:,} officials without leaders, to totals"
         return Comparison(call, seconds, "polars", peer_seconds, results)
 

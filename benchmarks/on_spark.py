@@ -13,7 +13,6 @@ from typing import TYPE_CHECKING
 import polars as pl
 
 import covenant_rules as cr
-from benchmarks.officials import DECIMALS
 from benchmarks.peers import officials_in_polars
 from benchmarks.results import compare
 from benchmarks.sizes import GROUP_SIZE, write_officials
@@ -69,7 +68,7 @@ def spark(folder: Path, scale: float) -> Iterator[Comparison | Timing]:
     peer_seconds, theirs = time_once(
         lambda: officials_in_polars.scores(second / "reports").collect()
     )
-    results = compare(ours, theirs, officials_in_polars.RESULTS, DECIMALS)
+    results = compare(ours, theirs, officials_in_polars.RESULTS)
     call = f"`spark.score` of {count:,} officials, Java warm"
     yield Comparison(call, seconds, "polars", peer_seconds, results)
     yield Timing(f"starting Spark, and a first job of {few:,} officials", warm - start)
@@ -84,4 +83,4 @@ def _score(session: SparkSession, year: Path) -> pl.DataFrame:
     bloc = f"string(int(substr(unit, 2)) div {GROUP_SIZE}) as bloc"
     evidence = marks.union(posts).selectExpr("*", bloc)
     covenant = cr.load((year / "covenant.yaml").read_bytes()).covenant
-    return pl.DataFrame(score(evidence, covenant, tasks=tasks, decimals=DECIMALS).toArrow())
+    return pl.DataFrame(score(evidence, covenant, tasks=tasks).toArrow())

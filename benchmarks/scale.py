@@ -45,8 +45,8 @@ JOBS = (
     Job("officials", MILLION // 2, "Parquet"),
     Job("officials", SMALL, is_dirty=True),
     Job("money", SMALL, is_dirty=True),
-    Job("officials", SMALL, decimals=None),
-    Job("money", SMALL, decimals=None),
+    Job("officials", SMALL, has_two_decimals=True),
+    Job("money", SMALL, has_two_decimals=True),
 )
 WORKBOOK = Job("rates", SMALL, "Excel")
 

@@ -39,9 +39,10 @@ def by_library(job: Job, table: pl.DataFrame | Path, out: Path) -> object:
 
     RECENT_DEFINITIONS.clear()
     covenant = cr.load(covenant_source(job)).covenant
+    options = {"decimals": 2} if job.has_two_decimals else {}
     if job.form == "frame":
-        return cr.score(covenant, table, decimals=job.decimals).table
-    return cr.batch(covenant, table, out, decimals=job.decimals)
+        return cr.score(covenant, table, **options).table
+    return cr.batch(covenant, table, out, **options)
 
 
 SIDES = {

@@ -51,18 +51,18 @@ class Job:
     rows: int
     form: str = "frame"
     is_dirty: bool = False
-    decimals: int | None = 2
+    has_two_decimals: bool = False
 
     @property
     def title(self) -> str:
-        """Its covenant, and what tells it from a clean frame with `decimals=2`."""
+        """Its covenant, and what tells it from the default call on a clean frame."""
         words = [self.covenant]
         if self.form != "frame":
             words.append(self.form)
         if self.is_dirty:
             words.append("dirty")
-        if self.decimals is None:
-            words.append("default call")
+        if self.has_two_decimals:
+            words.append("two decimals")
         return ", ".join(words)
 
     @property

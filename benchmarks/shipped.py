@@ -23,7 +23,6 @@ COMMUNES = 3321
 CALLS = 100
 ACCOUNTS = 3
 BLOC = 30
-DECIMALS = 2
 
 Work = Callable[[], object]
 Judge = Callable[[Any, Any], str]  # of our results and those of a peer
@@ -142,11 +141,11 @@ def _tables(family: Family, scale: float) -> Iterator[Comparison]:
     for peer in peers:  # their threads start before they are timed
         peer.score(small.head(1))
     rules = family.rules(small["unit"])
-    ours = partial(cr.score, rules, small, decimals=DECIMALS)
+    ours = partial(cr.score, rules, small)
     theirs = {peer.name: partial(peer.score, small) for peer in peers}
 
     def judge(scores: object, peer_scores: pl.DataFrame) -> str:
-        return compare(pl.DataFrame(scores), peer_scores, family.formulas, DECIMALS)
+        return compare(pl.DataFrame(scores), peer_scores, family.formulas)
 
     for kind, rounds in (("first call", 1), ("later calls", rounds_for(scale))):
         call = f"`score`, frame of {len(small):,}, {kind}"
