@@ -149,13 +149,13 @@ def test_a_unit_with_nothing_to_assess_has_no_rank():
 
 def test_former_units_are_merged_and_may_give_thirds():
     bloc = load([{"unit": "a", "title": "A", "merged_from": ["x", "y", "z"]}])
-    scores = cr.score(bloc, {"unit": list("xyz"), "rate": [90, 80, 80]})
+    scores = cr.score(bloc, {"unit": list("xyz"), "rate": [90, 80, 80]}, decimals=None)
     assert scores.table.select("unit", "points:1", "total").rows() == [("a", "250/3", Decimal("83.33"))]
 
 
 @pytest.mark.parametrize("points", ["115/3", "100/17", "1.23456789"])
 def test_stated_points_are_not_cut(points):
-    assert cr.score(load(None), {"unit": ["a"], "points:1": [points]}).table["points:1"][0] == points
+    assert cr.score(load(None), {"unit": ["a"], "points:1": [points]}, decimals=None).table["points:1"][0] == points
 
 
 @pytest.mark.parametrize("rate", ["rate", "Tỷ lệ giải quyết"])

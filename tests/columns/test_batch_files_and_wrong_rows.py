@@ -134,7 +134,7 @@ def small(monkeypatch):
 
 
 def check(covenant, made, path, out, **options):
-    done = cr.batch(covenant, path, out, ledger=True, **options)
+    done = cr.batch(covenant, path, out, ledger=True, decimals=None, **options)
     rows = rows_of(out)
     assert rows == only(wanted(covenant, made), set(next(iter(rows.values()))))
     assert (done.scored, done.refused, done.bad) == (len(made), 0, None)

@@ -49,7 +49,7 @@ def test_points_are_those_of_plain_fractions(kind):
     shares = [Fraction(row["done"], row["due"]) for row in rows]
     targets = [AGGREGATES[kind](shares[bloc::2]) for bloc in (0, 1)]
     with replaced(ONLY_COLUMNS):
-        points = cr.score(against(kind), rows).table.select("^points:.*$").to_series()
+        points = cr.score(against(kind), rows, decimals=None).table.select("^points:.*$").to_series()
     assert list(map(Fraction, points)) == [40 * min(1, share / targets[n % 2]) for n, share in enumerate(shares)]
 
 
@@ -75,9 +75,9 @@ def test_points_that_are_too_long_to_write_name_a_way_out(way, tmp_path):
     frame.write_csv(tmp_path / "in.csv")
     with replaced(way):
         with pytest.raises(cr.CovenantError, match="E813") as caught:
-            cr.score(against("mean"), frame)
+            cr.score(against("mean"), frame, decimals=None)
         with pytest.raises(cr.CovenantError, match="E813"):
-            cr.batch(against("mean"), tmp_path / "in.csv", tmp_path / "out.csv")
+            cr.batch(against("mean"), tmp_path / "in.csv", tmp_path / "out.csv", decimals=None)
         assert cr.score(against("mean"), frame, decimals=2).table["total"].max() == 40
     assert "decimals=2" in caught.value.diagnostics[0].help("en")
 

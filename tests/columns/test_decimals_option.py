@@ -12,30 +12,37 @@ import polars as pl
 import pytest
 from attrs import evolve
 from tests.columns.frames import SHEET, got, rows_of, sheet
+from tests.support.shortcuts import replaced
 from tests.support.years import year_of
 
 import covenant_rules as cr
+from covenant_rules import model as m
 from covenant_rules.cli import run
 from covenant_rules.columns import tables
 from covenant_rules.columns.exact import plan
 from covenant_rules.columns.scores import layout
 from covenant_rules.formula.rounding import RoundingMode, round_exact
+from covenant_rules.model.terms import rounds_total
 
 SHOWN = ("bonus", "penalty", "points:", "line:")
 
 
 def assert_only_rounded(signed, frame, decimals, **options):
-    """Hold the scores with *decimals* against those without, and return them."""
-    exact = cr.score(signed, frame, ledger=True, **options)
+    """Hold the scores with *decimals* against the exact ones, and return them."""
+    with replaced({"columns.scores.layout._needed_places": lambda *_: ({}, set())}):  # nothing is estimated
+        exact = cr.score(signed, frame, ledger=True, decimals=None, **options)
     short = cr.score(signed, frame, ledger=True, decimals=decimals, **options)
     assert (short.bad, short.warnings) == (exact.bad, exact.warnings)
     assert short.table.columns == exact.table.columns
-    shown = [name for name in exact.table.columns if name.startswith(SHOWN)]
-    assert short.table.drop(shown).rows() == exact.table.drop(shown).rows()
-    mode = getattr(signed, "covenant", signed).rounding.mode
-    for name in shown:
-        assert short.table.schema[name] == pl.Decimal(38, decimals)
-        expected = [None if cell is None else round_exact(Fraction(cell), decimals, mode) for cell in exact.table[name]]
+    covenant = getattr(signed, "covenant", signed)
+    mode = covenant.rounding.mode
+    shown = {name: decimals for name in exact.table.columns if name.startswith(SHOWN)}
+    if not rounds_total(covenant.rounding):
+        shown |= dict.fromkeys(["total", "low", "high"], 6)
+    assert short.table.drop(*shown).rows() == exact.table.drop(*shown).rows()
+    for name, places in shown.items():
+        assert short.table.schema[name] == pl.Decimal(38, places)
+        expected = [None if cell is None else round_exact(Fraction(cell), places, mode) for cell in exact.table[name]]
         assert short.table[name].to_list() == expected, name
     return short
 
@@ -150,6 +157,69 @@ def test_the_command_writes_rounded_contents(tmp_path):
     )
     scores = pl.read_parquet(tmp_path / "out.parquet")
     assert scores.select("total", "points:1", "points:2").row(0) == (Decimal("19.50"), Decimal("13.3"), Decimal("6.2"))
+
+
+def output(target, at="criterion"):
+    """Return a covenant of 70 points for reaching *target*, which rounds *at* that level."""
+    criterion = m.Criterion("output", "Output", 70, rule="core.achievement", with_={"target": target})
+    return cr.covenant_of("Output", [criterion], rounding=m.Rounding(2, "half_up", at))
+
+
+@pytest.mark.parametrize("at", ["criterion", "total"])
+@pytest.mark.parametrize("options", [{}, {"decimals": 2}, {"decimals": None}], ids=str)
+def test_no_table_changes_the_types_of_the_scores(at, options):
+    frames = [
+        {"unit": ["a"], "output": [90]},
+        {"unit": ["a", "b"], "output": [60, None], "points:output": [None, "100/3"]},
+        {"unit": ["a"], "measure": ["points:output"], "value": [5]},
+        b"unit,output\na,45\n",  # which is scored unit by unit
+    ]
+
+    schemas = [cr.score(output(90, at), frame, ledger=True, **options).table.schema for frame in frames]
+
+    assert schemas == schemas[:1] * len(frames)
+    assert (schemas[0]["points:A"] == pl.String) == (options == {"decimals": None})
+
+
+@pytest.mark.parametrize("copies", [1, 40], ids=["row by row", "as columns"])
+def test_totals_that_look_equal_in_six_decimals_keep_their_ranks(copies):
+    points = ["100/3", "33.3333333"] * copies
+    frame = {"unit": [f"u{number}" for number in range(len(points))], "points:output": points}
+
+    table = cr.score(output(90), frame).table
+
+    assert table.select("total", "rank").head(2).rows() == [
+        (Decimal("33.333333"), 1),
+        (Decimal("33.333333"), copies + 1),
+    ]
+
+
+@pytest.mark.parametrize("form", [pl.DataFrame, lambda rows: pl.DataFrame(rows).write_csv().encode()])
+def test_a_total_whose_ends_round_alike_is_pending(form):
+    criteria = [m.Criterion(name, "Work", 10, graded=1) for name in "ab"]
+    periods = [m.Period("h1", "First", 10**9), m.Period("h2", "Second", 1)]
+    covenant = cr.covenant_of("Marks", criteria, periods=periods, rounding=m.Rounding(2, "half_up", "criterion"))
+    rows = [{"unit": f"u{number}", "a@h1": 5, "b@h1": 5, "a@h2": 5} for number in range(40)]
+
+    table = cr.score(covenant, form(rows)).table
+
+    assert table.select("status", "total", "low", "high").unique().rows() == [("pending", None, 10, 10)]
+
+
+@pytest.mark.parametrize(("options", "content"), [([], "46.666667"), (["--decimals", "exact"], "140/3")])
+def test_the_command_writes_numbers_unless_fractions_are_asked_for(tmp_path, options, content):
+    (tmp_path / "covenant.yaml").write_text(m.to_yaml(output(90, "total")), encoding="utf-8")
+    (tmp_path / "in.csv").write_text("unit,output\na,60\n", encoding="utf-8")
+    files = ["--in", str(tmp_path / "in.csv"), "--out", str(tmp_path / "out.csv")]
+
+    assert run(["batch", str(tmp_path), *files, *options]) == 0
+    assert pl.read_csv(tmp_path / "out.csv", infer_schema=False)["points:A"].to_list() == [content]
+
+
+def test_a_spreadsheet_can_add_the_csv_of_standings():
+    standings = cr.score(cr.load(output(90, "total"), reports=[{"unit": "a", "output": 60}]))
+
+    assert pl.read_csv(cr.render(standings, "csv"))["content_A"].to_list() == [46.666667]
 
 
 @pytest.mark.parametrize("decimals", [-1, 13, 1.5, "2", True])

@@ -29,7 +29,7 @@ def compare(seed):
         folder = cr.with_frame(signed, rows)
     except cr.CovenantError:  # a row that others need was dropped
         return
-    scores = cr.score(signed, pl.DataFrame(rows), ledger=True, all_registered=True)
+    scores = cr.score(signed, pl.DataFrame(rows), ledger=True, decimals=None, all_registered=True)
     assert scores.bad == ()
     table = got(scores)
     for unit, row in expected(folder).items():
@@ -48,7 +48,7 @@ def test_a_table_gets_the_linked_figures_of_the_folder(seed):
     year = draw_linked_year(seeded_tape(seed), year_of(seed))
     bloc = load_without_lints(year)
     rows = year.reports or [{"unit": bloc.registrations[0].unit}]
-    assert same(expected(bloc), got(cr.score(bloc, pl.DataFrame(rows), ledger=True)))
+    assert same(expected(bloc), got(cr.score(bloc, pl.DataFrame(rows), ledger=True, decimals=None)))
 
 
 if __name__ == "__main__":

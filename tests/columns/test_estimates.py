@@ -9,7 +9,7 @@ import polars as pl
 import pytest
 
 import covenant_rules as cr
-from covenant_rules.columns import scorer, tables
+from covenant_rules.columns import tables
 from covenant_rules.columns.exact import estimates, program
 from covenant_rules.columns.reading import sources
 from covenant_rules.formula.program import Code
@@ -78,7 +78,6 @@ def points_of(quotients):
 def test_totals_next_to_an_edge_or_a_tie_are_those_of_fractions(
     count, mode, decimals, form, is_sorted, monkeypatch, tmp_path
 ):
-    monkeypatch.setattr(scorer, "WORTH_ESTIMATES", 0)
     monkeypatch.setattr(sources, "SMALL_CELLS", 0)
     monkeypatch.setattr(tables, "CHUNK", 130)
     monkeypatch.setattr(program, "BLOCK", 100)

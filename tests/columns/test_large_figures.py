@@ -71,7 +71,7 @@ def test_amounts_beyond_64_bits_stay_in_columns(kind, size, decimals):
     amounts = [None if amount is None else kind(amount) for amount in drawn(size)]
     frame = table(pl.Series(amounts, dtype=pl.Int128 if kind is int and size > 2**63 else None))
 
-    assert_as_loaded(signed, frame, cr.score(cr.load(signed), frame))
+    assert_as_loaded(signed, frame, cr.score(cr.load(signed), frame, decimals=None))
 
 
 @pytest.mark.slow
@@ -87,7 +87,7 @@ def test_an_aggregate_joins_chunks_of_any_width_and_scale(aggregate, gap, tmp_pa
     frame = table(pl.Series(amounts, dtype=pl.Float64))
     frame.write_csv(tmp_path / "in.csv")
 
-    cr.batch(cr.load(signed), tmp_path / "in.csv", tmp_path / "out.parquet")
+    cr.batch(cr.load(signed), tmp_path / "in.csv", tmp_path / "out.parquet", decimals=None)
 
     assert_as_loaded(signed, frame, pl.read_parquet(tmp_path / "out.parquet"))
 
@@ -118,7 +118,7 @@ def test_nothing_wraps_at_128_bits(high, amounts, source):
     signed = covenant(high, 18, source)
     frame = table([None if amount is None else str(amount) for amount in amounts])
 
-    assert_as_loaded(signed, frame, cr.score(cr.load(signed), frame))
+    assert_as_loaded(signed, frame, cr.score(cr.load(signed), frame, decimals=None))
 
 
 def score_against_target(figure, target):

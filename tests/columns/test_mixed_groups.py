@@ -52,7 +52,7 @@ def compare(seed):
         if accepted is None:
             return
         assert_mixed_equals_own(signed, accepted)
-        rows = got(cr.score(signed, accepted, ledger=True))
+        rows = got(cr.score(signed, accepted, ledger=True, decimals=None))
     # While a figure is missing, columns may prove a narrower range than a folder does.
     for unit, row in expected(cr.with_frame(signed, accepted)).items():
         settled = ["status", "total", *(name for name in row if ":" in name and row[name] is not None)]

@@ -9,7 +9,6 @@ from hypothesis import given, settings
 from hypothesis import strategies as st
 from tests.properties.effort import never_few, seeded
 from tests.support import small_covenants as small
-from tests.support.shortcuts import replaced
 from tests.support.standings import rank
 
 import covenant_rules as cr
@@ -139,9 +138,7 @@ RATES = st.sampled_from([[90], [None], [70], [90, 90], [90, None], [90, 90, None
     precision=st.sampled_from(["rounded", "exact"]),
     breakers=st.sampled_from([("1",), ("1", "1.1"), ("2", "1")]),
 )
-def test_possible_places_depend_neither_on_the_size_of_a_table_nor_on_decimals(
-    rates_by_tax, method, precision, breakers
-):
+def test_possible_places_do_not_depend_on_decimals(rates_by_tax, method, precision, breakers):
     units = [{"bloc": bloc, "tax": tax, "rate": rate} for bloc, tax, rates in rates_by_tax for rate in rates]
     planned = dict.fromkeys(("fees", "tax_plan", "fees_plan"), PLAN)
     rows = [{"unit": f"u{number}", **unit, **planned} for number, unit in enumerate(units)]
@@ -149,9 +146,8 @@ def test_possible_places_depend_neither_on_the_size_of_a_table_nor_on_decimals(
     ordinary = {unit["unit"]: unit for unit in cr.score(bloc).to_dict()["units"]}
     expected = [tuple(ordinary[row["unit"]][name] for name in RANKS) for row in rows]
 
-    for large_from, decimals in (len(rows) + 1, None), (len(rows) + 1, 2), (0, None):
-        with replaced({"columns.scorer.WORTH_ESTIMATES": large_from}):
-            table = cr.score(loaded_budget(method, precision, breakers), pl.DataFrame(rows), decimals=decimals).table
+    for decimals in (None, 2):
+        table = cr.score(loaded_budget(method, precision, breakers), pl.DataFrame(rows), decimals=decimals).table
         assert table.select(RANKS).rows() == expected
 
 

@@ -131,7 +131,7 @@ def test_comparisons_with_the_bloc_stay_in_columns(way, gaps, slow_rows):
         }
         for number in range(50)
     ]
-    scores = cr.score(bloc, pl.DataFrame(rows), ledger=True)
+    scores = cr.score(bloc, pl.DataFrame(rows), ledger=True, decimals=None)
 
     assert slow_rows.total() == 0
     assert same(expected(cr.with_frame(bloc, rows)), got(scores))

@@ -53,7 +53,7 @@ def unstated(bloc):
 def test_a_frame_gives_what_the_exact_fold_gives(bloc, stated):
     """Status, totals, ends, ranks, contents and lines of every unit equal its scorecard with `==`."""
     bloc = bloc if stated else unstated(bloc)
-    scores = cr.score(bloc, frame_of(bloc), ledger=True)
+    scores = cr.score(bloc, frame_of(bloc), ledger=True, decimals=None)
     if not scores.bad:
         assert same(expected(bloc), got(scores))
 
@@ -83,11 +83,11 @@ def test_real_sheets_equal_the_exact_fold_line_by_line(folder):
     """The sheets of public documents give the same over columns, in wide and in long form."""
     bloc = load(f"specs/{folder}")
     wide = frame_of(bloc)
-    assert same(expected(bloc), got(cr.score(bloc, wide, ledger=True)))
+    assert same(expected(bloc), got(cr.score(bloc, wide, ledger=True, decimals=None)))
     if bloc.reports:
         long = long_of(wide)
         said = set(long.column("unit").to_pylist())
-        rows = got(cr.score(bloc, long, ledger=True))
+        rows = got(cr.score(bloc, long, ledger=True, decimals=None))
         assert same({u: r for u, r in expected(bloc).items() if u in said}, rows, ranks=len(said) == len(wide))
 
 
@@ -149,15 +149,18 @@ def test_every_engine_gives_and_takes_frames(covenant, made):
     assert duckdb.sql("select sum(high) from scored").fetchall()[0][0] == Decimal("73.00")
 
 
-def test_fractions_are_text_and_decimals_are_decimals(covenant):
-    """A total rounded to hundredths is a decimal column; a content that may be 40/3 is exact text."""
-    scores = cr.score(covenant, {"unit": ["a"], "rate": ["60"], "solved": [1], "received": [3], "late": [0]})
-    table = pa.table(scores)
+@pytest.mark.parametrize(
+    ("options", "contents"),
+    [({}, [Decimal("13.333333"), Decimal("3.333333")]), ({"decimals": None}, ["40/3", "10/3"])],
+    ids=["default", "exact"],
+)
+def test_contents_are_numbers_unless_fractions_are_asked_for(covenant, options, contents):
+    frame = {"unit": ["a"], "rate": ["60"], "solved": [1], "received": [3], "late": [0]}
+    table = pa.table(cr.score(covenant, frame, **options))
     # Model-calculated: 20 x 60/90 = 40/3; 10 x 1/3 = 10/3; the total 50/3 rounds to 16.67.
     assert table.schema.field("total").type == pa.decimal128(38, 2)
     (row,) = table.to_pylist()
-    assert (row["total"], row["points:2"]) == (Decimal("16.67"), "10/3")
-    assert number(row["points:1"]) == Fraction(40, 3)
+    assert [row["total"], row["points:1"], row["points:2"]] == [Decimal("16.67"), *contents]
 
 
 def test_stated_points_may_be_finer_than_the_rounding(tmp_path):
@@ -171,7 +174,7 @@ def test_stated_points_may_be_finer_than_the_rounding(tmp_path):
     # Model-calculated: 20 x 61/90 = 13.6, to whole points 14.
     assert [number(row["points:1"]) for row in pa.table(scores).to_pylist()] == [20, 14]
     finer = cr.score(rounded, {"unit": ["c"], "points:1": ["2.75"], "solved": [1], "received": [1], "late": [0]})
-    assert [(row["points:1"], row["total"]) for row in pa.table(finer).to_pylist()] == [("2.75", "12.75")]
+    assert [(row["points:1"], row["total"]) for row in pa.table(finer).to_pylist()] == [(2.75, 12.75)]
 
 
 def statuses(scores):

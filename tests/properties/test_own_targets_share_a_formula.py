@@ -1,7 +1,6 @@
 """A unit among others with other targets gets what it gets alone, where its numbers are compiled as constants."""
 
 import pickle
-from decimal import Decimal
 from fractions import Fraction
 
 import polars as pl
@@ -131,14 +130,12 @@ def test_a_changed_copy_of_a_filling_is_scored_by_its_own_lines():
     assert cr.evaluate(evolve(bloc, registrations=(raised,)), figures, unit="u0").points == 10
 
 
-@pytest.mark.parametrize(
-    ("steps", "bonuses"), [((2, 8), [Decimal("5.05"), Decimal("1.2625")]), ((2, 3), ["5.05", "101/30"])]
-)
-def test_columns_are_decimals_if_every_signed_step_gives_decimals(steps, bonuses):
+@pytest.mark.parametrize(("steps", "bonuses"), [((2, 8), ["5.05", "1.2625"]), ((2, 3), ["5.05", "101/30"])])
+def test_a_frame_divides_by_the_step_that_each_unit_signed(steps, bonuses):
     bloc = signed(RATE | {"with": {"target": 70, "each": 1, "per": per}} for per in steps * 10)
     frame = pl.DataFrame([{"unit": unit.unit, "rate": 80.1, "late": 0} for unit in bloc.registrations])
 
-    assert cr.score(bloc, frame).table["bonus"].to_list() == bonuses * 10
+    assert cr.score(bloc, frame, decimals=None).table["bonus"].to_list() == bonuses * 10
 
 
 def test_a_frame_holds_huge_and_fine_targets_of_one_slot():

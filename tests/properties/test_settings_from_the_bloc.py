@@ -44,6 +44,6 @@ def test_every_call_agrees_on_a_target_from_the_bloc(rule, aggregate):
     bloc = cr.load(covenant, reports=ROWS, registry=core())
     results = expected(bloc)
 
-    assert same(results, got(cr.score(bloc.covenant, pl.DataFrame(ROWS), ledger=True)))
+    assert same(results, got(cr.score(bloc.covenant, pl.DataFrame(ROWS), ledger=True, decimals=None)))
     for row in ROWS:
         assert cr.evaluate(bloc, {"done": row["done"]}, unit=row["unit"]).points == results[row["unit"]]["total"]

@@ -5,7 +5,7 @@ from __future__ import annotations
 import sys
 from contextlib import nullcontext
 from pathlib import Path
-from typing import Annotated
+from typing import Annotated, Literal
 
 from attrs import evolve
 from cyclopts import Parameter
@@ -21,6 +21,7 @@ from covenant_rules.files.changed_files import FileHashes
 from covenant_rules.files.loader import inspect_files
 from covenant_rules.files.loading_phases import NO_UNITS
 from covenant_rules.files.year_files import Files
+from covenant_rules.formula.rounding import TABLE_DECIMALS
 from covenant_rules.text.language import Language, Text, key_for_count, say
 from covenant_rules.text.progress import reporting_progress_to
 
@@ -31,7 +32,7 @@ def batch_command(  # noqa: PLR0913  (the options of the command)
     in_: Annotated[Path, Parameter(name="--in")],
     out: Path,
     ledger: bool = False,
-    decimals: int | None = None,
+    decimals: int | Literal["exact"] = TABLE_DECIMALS,
     strict: bool = False,
     bad: Path | None = None,
     stage: str | None = None,
@@ -56,7 +57,7 @@ def batch_command(  # noqa: PLR0913  (the options of the command)
     ledger
         Write the points of every line too.
     decimals
-        Round contents, lines, bonus and penalty to so many decimals; totals and ranks stay the same.
+        Round contents, lines, bonus and penalty to so many decimals; exact writes fractions such as 25/3.
     strict
         Stop at the first invalid row and write no output.
     bad
@@ -82,7 +83,7 @@ def batch_command(  # noqa: PLR0913  (the options of the command)
         task = bar.add_task(say("commands.step_score", language), total=None)
         summary = batch(
             bloc, in_, out, stage=stage, period=period, ledger=ledger, strict=strict, bad=bad, language=language,
-            all_registered=all_registered, decimals=decimals,
+            all_registered=all_registered, decimals=None if decimals == "exact" else decimals,
             watch=lambda read, rows: bar.update(task, completed=read, total=rows),
         )  # fmt: skip
 

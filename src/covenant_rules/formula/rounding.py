@@ -14,6 +14,8 @@ from fractions import Fraction
 
 from covenant_rules.text.frozen import FrozenDict
 
+TABLE_DECIMALS = 6  # of the points in a table of scores, unless the caller asks for others
+
 
 class RoundingMode(StrEnum):
     """How a number between two steps is rounded.

@@ -1,9 +1,7 @@
-"""Exact results in columns of polars: decimals where the covenant can give nothing else, text elsewhere.
+"""Exact results in columns of polars, which has no type for fractions; floats would not be exact.
 
-A frame has no type for fractions, and floats would not be exact.
-
-A result that is always a decimal, whatever the evidence, is a column of decimals with that many places.
-One that may be a fraction is a column of text, each number written as everywhere in this package: `9.5`
+A result that is rounded, or is always a decimal, is a column of decimals with that many places.
+Any other is a column of text, each number written as everywhere in this package: `9.5`
 where a decimal exists, `25/3` where none does. Either way equal numbers are equal cells.
 
 Fractions come as *tops* and *bottoms*, their numerators and denominators.

@@ -1,11 +1,12 @@
-"""The columns of scores. Their types follow from the covenant and the header, never from the figures.
+"""The columns of scores. Those that users get have types that follow from the covenant and the arguments alone.
 
 All chunks of a table, and all partitions on Spark, must give the same columns, so these are fixed before scoring.
 
 The *results* are `total`, `exact` (the total before rounding), `bonus`, `penalty`, `points:CONTENT`, `line:LINE`,
 `veto:LINE` and `tie:N`, a tie-breaker. `settled` is `exact` again, but null while that is a range.
-A result is a column of decimals with so many `places`, or of text if it may be a fraction. Its low end stands under
-its own name. A wide fraction may be `estimated` by rounding it.
+A result is a column of decimals with so many `places`, or of exact fractions as text. Its low end stands under its own
+name. The *hidden* results, `exact` and `tie:N`, only decide ranks. Where such a fraction is wide, it may be `estimated`
+by rounding it.
 """
 
 from __future__ import annotations
@@ -15,7 +16,7 @@ from fractions import Fraction
 from functools import cached_property
 
 import polars as pl
-from attrs import frozen
+from attrs import evolve, frozen
 
 from covenant_rules.columns.exact.integers import DEFAULT_DECIMALS
 from covenant_rules.columns.exact.plan import NO_STATED_POINTS, Roundings, places_of, plan
@@ -36,7 +37,7 @@ from covenant_rules.compiled.one_target import settings_by_line
 from covenant_rules.compiled.switches import Role, switch_symbol
 from covenant_rules.formula.ends import HIGH_END_SUFFIX
 from covenant_rules.formula.lowering import DENOMINATOR_SUFFIX
-from covenant_rules.formula.rounding import RoundingMode
+from covenant_rules.formula.rounding import TABLE_DECIMALS, RoundingMode
 from covenant_rules.model.terms import rounds_total
 from covenant_rules.scoring.scorecard import Status
 
@@ -46,7 +47,7 @@ SETTLED_TOTAL = "settled"
 STATUS = "status"
 VETOES = "vetoes"
 VETO = "veto:"
-IS_OPEN = "#open"  # whether the two ends of an estimated total differ
+IS_OPEN = "#open"  # whether the two ends of a total differ before it is rounded
 DISPLAY_ONLY_PREFIXES = ("bonus", "penalty", "points:", "line:")  # the results that decide nothing
 # Half up, since a usual total such as 100 is then far from the edges, where floats cannot decide.
 ESTIMATE = (8, RoundingMode.HALF_UP)
@@ -57,7 +58,7 @@ class Layout:
     """The results that are needed.
 
     Attributes:
-        places: the decimals of each; None where it may be a fraction, written as text.
+        places: the decimals of each; None for exact fractions, written as text.
         roundings: those that are rounded to their places.
         estimated: those among them that decide ranks, so that equal ones must still be compared exactly.
     """
@@ -84,7 +85,7 @@ class Layout:
             schema[VETOES] = pl.String()
         schema |= {name: types[name] for name in types if name.startswith("line:")}
         # What only the ranking reads: whether the total is still a range, the tie-breakers, and both ends of the
-        # compared total, which is the unrounded one if the covenant ranks by that.
+        # compared total, which is the unrounded one unless the covenant rounds it and ranks by that.
         if SETTLED_TOTAL in types:
             schema[IS_OPEN] = pl.Boolean()
         for number in range(len(self.covenant.ranking.tie_breakers)):
@@ -107,6 +108,8 @@ class Layout:
         row whether the unit gets no class, and whether it competes.
         """
         columns = {name: settled(ends, name) for name in self.places if name in ends}
+        if SETTLED_TOTAL in columns:  # rounded ends may meet where the exact ones do not
+            columns[TOTAL] = only(columns[TOTAL], columns[SETTLED_TOTAL].is_not_null())
         columns[STATUS] = _statuses(columns[TOTAL], unclassified, ranked)
         columns[RANKED] = ranked & ~unclassified
         columns[TOTAL] = only(columns[TOTAL], ~unclassified)
@@ -125,9 +128,9 @@ class Layout:
     ) -> dict[str, pl.Series]:
         """Return the hidden columns by which units are ranked: the two ends of the total, and the tie-breakers."""
         ranking = self.covenant.ranking
-        compared = TOTAL if ranking.rounded else EXACT_TOTAL
+        compared = EXACT_TOTAL if EXACT_TOTAL in self.places else TOTAL
         columns = {LOW: ends[compared], HIGH: ends[compared + HIGH_END_SUFFIX]}
-        if SETTLED_TOTAL in results:  # the ends are estimates, which do not show if they differ
+        if SETTLED_TOTAL in results:  # the ends may be estimates, which do not show if they differ
             columns[IS_OPEN] = results[SETTLED_TOTAL].is_null()
         for number in range(len(ranking.tie_breakers)):
             columns[f"{TIE}{number}"] = results[f"tie:{number}"]
@@ -161,50 +164,58 @@ def _list_vetoes(ends: pl.DataFrame) -> pl.Series:
     return ends.with_columns(listed.alias(VETOES))[VETOES]
 
 
-def layout_of(
-    registry: UnitRegistry,
-    meanings: Mapping[str, ColumnMeaning],
-    *,
-    lines: bool,
-    fractions: bool,
-    decimals: int | None,
-    estimates: bool,
-    any_fractions: Sequence[str] = (),
-) -> Layout:
-    """Return the layout of the scores of a table.
+def layout_of(registry: UnitRegistry, *, lines: bool, decimals: int | None) -> Layout:
+    """Return the layout of the scores of any table, with the hidden results as text.
 
     Args:
         registry: the covenant and the registrations.
-        meanings: the columns of the table.
         lines: whether the points of every line are wanted.
-        fractions: whether results may be any fraction, even where the rules give only decimals.
-        decimals: to how many places the results that decide no rank are rounded, if at all.
-        estimates: whether wide fractions that decide ranks may be estimated.
-        any_fractions: the aggregates that may have any denominator.
+        decimals: to how many places the results that users see are rounded; None keeps them exact.
     """
     covenant = registry.bloc.covenant
     # Units with different indicators have different lines, so all variants are asked for their results.
     plans = [plan(variant, NO_STATED_POINTS) for variant in registry.variants]
     available = dict.fromkeys(name for of_variant in plans for name in of_variant.results)
     names = _wanted_results(covenant, list(available), with_lines=lines)
-
-    # First the decimals that each result needs if it is not rounded; None stands for text.
-    exact_places, wide = _needed_places(registry, meanings, names, any_fractions)
-    if fractions or any(meaning.kind is Kind.STATED for meaning in meanings.values()):
-        # Stated points may be any fraction, so all becomes text but a total that the covenant rounds.
-        is_rounded = rounds_total(covenant.rounding)
-        exact_places |= {name: None for name in names if name != TOTAL or not is_rounded}
-
-    # A result that is rounded or estimated gets the decimals of its rounding instead.
     roundings = _roundings(covenant, names, decimals)
-    estimated = _worth_estimating(names, wide, roundings) if estimates else ()
-    roundings |= dict.fromkeys(estimated, ESTIMATE)
+    places: dict[str, int | None] = dict.fromkeys(names)
+    if rounds_total(covenant.rounding):
+        places[TOTAL] = covenant.rounding.decimals
+    places |= _places_after(roundings)
+    has_vetoes = any(name.startswith(VETO) for name in available)
+    return Layout(covenant, places, has_vetoes, roundings, estimated=())
+
+
+def with_quick_ranks(
+    layout: Layout,
+    registry: UnitRegistry,
+    meanings: Mapping[str, ColumnMeaning],
+    any_fractions: Sequence[str],
+) -> Layout:
+    """Return *layout* with its hidden results as decimals where that is possible, since text is slow to write and sort.
+
+    Some are decimals whatever a table with these *meanings* holds. Those beyond 64 bits are estimated, and only units
+    with equal estimates are later compared exactly. *any_fractions* are the aggregates that may have any denominator.
+    """
+    hidden = [name for name in layout.places if name == EXACT_TOTAL or name.startswith("tie:")]
+    names = [name for name in hidden if name not in layout.roundings]
+    if not names:
+        return layout
+    places, wide = _needed_places(registry, meanings, names, any_fractions)
+    # Entered points may be any fraction, such as 25/3.
+    if any(meaning.kind is Kind.STATED for meaning in meanings.values()):
+        places = {}
+    estimated = tuple(name for name in names if name in wide)
+    roundings = {**layout.roundings, **dict.fromkeys(estimated, ESTIMATE)}
     if EXACT_TOTAL in estimated:
         # The two ends of a range may get the same estimate, so a further result tells whether they really meet.
         roundings[SETTLED_TOTAL] = ESTIMATE
-    rounded_places = {name: places for name, (places, _mode) in roundings.items()}
-    has_vetoes = any(name.startswith(VETO) for name in available)
-    return Layout(covenant, exact_places | rounded_places, has_vetoes, roundings, estimated)
+    places = {**layout.places, **places, **_places_after(roundings)}
+    return evolve(layout, places=places, roundings=roundings, estimated=estimated)
+
+
+def _places_after(roundings: Roundings) -> dict[str, int]:
+    return {name: places for name, (places, _mode) in roundings.items()}
 
 
 def _wanted_results(covenant: Covenant, available: Sequence[str], *, with_lines: bool) -> list[str]:
@@ -212,21 +223,10 @@ def _wanted_results(covenant: Covenant, available: Sequence[str], *, with_lines:
     names = [TOTAL, "bonus", "penalty", *(f"points:{content.id}" for content in covenant.contents)]
     prefixes = ("line:", "tie:") if with_lines else ("tie:",)
     names += [name for name in available if name.startswith(prefixes)]
-    if not covenant.ranking.rounded:  # ranks compare the total before rounding
+    ranks_by_rounded_total = covenant.ranking.rounded and rounds_total(covenant.rounding)
+    if not ranks_by_rounded_total:
         names.append(EXACT_TOTAL)
     return names
-
-
-def _worth_estimating(
-    names: Sequence[str], wide: set[str], roundings: Roundings
-) -> tuple[str, ...]:
-    """Return the results that decide ranks, are not rounded anyway, and are *wide*, which means beyond 64 bits.
-
-    Such fractions are slow. So they are rounded to an estimate, and only units with equal estimates are later
-    compared exactly.
-    """
-    deciding_ranks = [name for name in names if name == EXACT_TOTAL or name.startswith("tie:")]
-    return tuple(name for name in deciding_ranks if name in wide and name not in roundings)
 
 
 def _target_scales(registry: UnitRegistry, meanings: Mapping[str, ColumnMeaning]) -> dict[str, int]:
@@ -286,7 +286,8 @@ def _roundings(
 ) -> dict[str, tuple[int, RoundingMode]]:
     """Return the decimals and the mode of each result that is to be rounded.
 
-    The caller's *decimals* round bonus, penalty, contents and lines. The covenant may round the total for ranking.
+    The caller's *decimals* round bonus, penalty, contents and lines. A total that the covenant does not round
+    gets at least `TABLE_DECIMALS`. The covenant may also round the total for ranking.
     """
     mode = covenant.rounding.mode
     roundings = {}
@@ -294,6 +295,10 @@ def _roundings(
         roundings = {
             name: (decimals, mode) for name in names if name.startswith(DISPLAY_ONLY_PREFIXES)
         }
+        if not rounds_total(covenant.rounding):
+            places = max(TABLE_DECIMALS, decimals, covenant.rounding.decimals)
+            roundings[TOTAL] = (places, mode)
+            roundings[SETTLED_TOTAL] = ESTIMATE
     if EXACT_TOTAL in names and covenant.ranking.decimals is not None:
         roundings[EXACT_TOTAL] = (covenant.ranking.decimals, mode)
     return roundings

@@ -3,10 +3,12 @@
 from __future__ import annotations
 
 import csv
+from fractions import Fraction
 from io import StringIO
 from typing import TYPE_CHECKING
 
 from covenant_rules.files.tabular.cells import BLOC
+from covenant_rules.formula.rounding import TABLE_DECIMALS, round_exact
 from covenant_rules.scoring.scorecard import STATUSES_WITH_KNOWN_TOTAL
 from covenant_rules.text.language import SPREADSHEET_TRIGGERS, Language, exact_text
 
@@ -24,7 +26,16 @@ def escape_for_spreadsheet(text: str) -> str:
 
 
 def csv_text(standings: Standings, _language: Language = "vi") -> str:
-    """Return the standings as CSV, a row for each unit and a column for each content."""
+    """Return the standings as CSV, a row for each unit and a column for each content.
+
+    Points such as 25/3 are rounded, so that a spreadsheet can add them. JSON has them exactly.
+    """
+    rounding = standings.covenant.rounding
+    decimals = max(TABLE_DECIMALS, rounding.decimals)
+
+    def cell(points: Fraction | None) -> str:
+        return "" if points is None else exact_text(round_exact(points, decimals, rounding.mode))
+
     contents = [content.id for content in standings.covenant.contents]
     has_blocs = any(result.card.bloc for result in standings)
     stream = StringIO()
@@ -42,7 +53,7 @@ def csv_text(standings: Standings, _language: Language = "vi") -> str:
             escape_for_spreadsheet(card.title.vi),
             card.status,
             result.position.rank,
-            *(None if number is None else exact_text(number) for number in numbers),
+            *map(cell, numbers),
             escape_for_spreadsheet(" ".join(card.stated)),
             escape_for_spreadsheet(" ".join(card.vetoes)),
         ]

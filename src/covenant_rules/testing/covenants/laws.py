@@ -210,7 +210,9 @@ def routes_agree(trial: Trial) -> Faults:
     # Second route: the same rows as the columns of a data frame.
     columns = {column: [row[column] for row in rows] for column in rows[0]}
     with muted():  # drawn figures often look like slips, which nobody has to mend
-        table = score(trial.bloc, columns, stage=reporter.stage, all_registered=True).table
+        table = score(
+            trial.bloc, columns, stage=reporter.stage, all_registered=True, decimals=None
+        ).table
     row = next(row for row in table.iter_rows(named=True) if row["unit"] == reporter.unit)
     low, high = (None if row[end] is None else Fraction(row[end]) for end in ("low", "high"))
     from_frame = f"{row['status']} {Interval(low, high)}"  # as `_outcome` words it
