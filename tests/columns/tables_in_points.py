@@ -29,6 +29,7 @@ def table_in_points(seed):
     columns = _columns_of_points(bloc.covenant, dice)
     filled = dice.choice([0.5, 0.9, 0.97])
     reported = dice.choice([0, 0.5, 0.9, 1])
+    agreed_cells = dice.choice([0, 0.1, 0.5])  # their share in the columns of stated points
     originals = frame_of(bloc).to_pylist()
     units = []
     rows = []
@@ -45,7 +46,8 @@ def table_in_points(seed):
         for column in columns:
             if dice.random() < filled:
                 points = earned[signed["unit"], column.partition(":")[2]] + dice.choice(CHANGES)
-                row[column] = exact_text(round(points, 2))
+                is_agreed = dice.random() < agreed_cells
+                row[column.replace("points:", "agreed:") if is_agreed else column] = exact_text(round(points, 2))
         rows.append(row)
     signed = evolve(year, registrations=year.registrations | {"units": units}, rows=[])
     names = dict.fromkeys(name for row in rows for name in row)

@@ -24,11 +24,18 @@ DECISIONS = {
 SLIPS = [{"rate": "180"}, {"late": "chưa có"}, {"done": "\u200b"}, {TARGET: "75"}, {"unit": None}]
 
 
-def drawn_rows(dice):
+def add_points(rows):
+    """Give some rows stated or agreed points, or both. A later rejection would leave the columns, so none stays."""
+    dice = Random(len(rows))
+    for row in rows:
+        row.pop("invalid:rate", None)
+        row |= {f"{kind}:a": dice.choice(["20", "31"]) for kind in ("points", "agreed") if dice.random() < 0.2}
+
+
+def drawn_rows(dice, *, has_both_kinds):
     """Return the rows of up to three stages, of which all but the first are sparse."""
     periods = dice.choice([[{}], [{"period": period} for period in WEIGHTS]])
     is_long = dice.random() < 0.4
-    # Agreed points in a long table are always scored unit by unit.
     decisions = DECISIONS if is_long or dice.random() < 0.5 else DECISIONS | {"agreed:a": ["33", "12,5"]}
     rows = []
     for stage in sorted(dice.sample(STAGES, dice.choice([1, 2, 2, 3, 3])), key=STAGES.index):
@@ -42,6 +49,8 @@ def drawn_rows(dice):
                 rows.append(row)
     for row in dice.sample(rows, dice.choice([0, 1, 2])):
         row.update(dice.choice([*SLIPS, {"unit": row["unit"].upper()}, {"bloc": "z"}]))
+    if has_both_kinds:
+        add_points(rows)
     if is_long:
         rows = as_long(rows)
     if dice.random() < 0.2:
@@ -70,7 +79,7 @@ def outcome(scores, stage):
 
 def both_ways(seed):
     dice = Random(seed)
-    rows = drawn_rows(dice)
+    rows = drawn_rows(dice, has_both_kinds=seed % 3 == 0)
     stages = [stage for stage in STAGES if any(row["stage"] == stage for row in rows)]
     stage = dice.choice([*stages, stages[-1], stages[-1]])
     for way in (ONLY_COLUMNS, UNIT_BY_UNIT):

@@ -10,6 +10,7 @@ from unittest.mock import patch
 import polars as pl
 import pytest
 from attrs import evolve
+from tests.columns.dirty_tables import ONLY_COLUMNS, UNIT_BY_UNIT
 from tests.columns.frames import expected, got
 from tests.columns.tables_in_points import table_in_points, without_refused_cells
 from tests.properties.effort import examples
@@ -18,6 +19,7 @@ from tests.support.years import load_without_lints
 
 import covenant_rules as cr
 from covenant_rules import model as m
+from covenant_rules.columns import scorer
 from covenant_rules.columns.checking import covering_rows
 from covenant_rules.columns.exact.plan import Plan
 from covenant_rules.scoring import compiled
@@ -166,6 +168,73 @@ def test_agreed_points_need_no_band_for_the_figures_under_them():
 
     assert scores.table["low"].head(2).to_list() == [36 + 5, 27 + 10]
     assert scores.bad == ()
+
+
+MONTHS = ("t1", "t2", "t3")
+STAFF = cr.covenant_of(
+    "Staff",
+    [m.Criterion(name, "Work", 10, graded=1, not_applicable="drop") for name in ("conduct", "files", "team")],
+    posts={"clerk": ["files"], "leader": ["team"]},
+    periods=[m.Period(month, month, 1) for month in MONTHS],
+)
+
+
+def staff(count):
+    """Return people who are promoted in the last month, and their cells: 8 points, or 5 where a meeting agreed them."""
+    people = [m.Registration(f"p{n}", f"Person {n}", post={"t1": "clerk", "t3": "leader"}) for n in range(count)]
+    keys = [(name, month) for month in MONTHS for name in ("conduct", "team" if month == "t3" else "files")]
+    cells = []
+    for number, person in enumerate(people):
+        for place, (name, month) in enumerate(keys):
+            kind, points = ("agreed", 5) if place == number % 8 else ("points", 8)
+            cells.append({"unit": person.unit, "period": month, "measure": f"{kind}:{name}", "value": points})
+    return cr.load(STAFF, registrations=people), pl.DataFrame(cells).with_columns(note=pl.lit("The meeting"))
+
+
+def in_layout(cells, layout):
+    if "period" not in layout:
+        cells = cells.with_columns(measure=pl.format("{}@{}", "measure", "period")).drop("period")
+    return cells if "long" in layout else cells.pivot("measure", values="value")
+
+
+LAYOUTS = ["wide", "long", "wide by period", "long by period"]
+
+
+@pytest.mark.parametrize("layout", LAYOUTS)
+def test_stated_and_agreed_points_stay_in_columns(layout):
+    bloc, cells = staff(40)
+
+    with (
+        replaced(ONLY_COLUMNS),
+        patch.object(scorer, "judge_rows") as judged,
+        patch.object(covering_rows, "settle") as settled,
+    ):
+        scores = cr.score(bloc, in_layout(cells, layout))
+
+    assert scores.table["total"].to_list() == ([15] * 6 + [16] * 2) * 5
+    assert (scores.bad, scores.warnings, judged.called, settled.called) == ((), (), False, False)
+
+
+@pytest.mark.parametrize("layout", LAYOUTS)
+def test_wrong_agreed_points_refuse_only_their_own_row(layout):
+    bloc, cells = staff(40)
+    unit = pl.col("unit")
+    is_agreed = pl.col("measure").str.starts_with("agreed:")
+    twice = cells.filter(is_agreed & (unit == "p1")).with_columns(measure=pl.lit("points:files"))
+    cells = pl.concat([cells, twice]).with_columns(
+        note=pl.when(unit != "p2").then("note"), value=pl.when(is_agreed & (unit == "p3")).then(11).otherwise("value")
+    )
+    outcomes = []
+
+    for way in (ONLY_COLUMNS | {"columns.batch._rereading_may_help": lambda *_: False}, UNIT_BY_UNIT):
+        with replaced(way):
+            scores = cr.score(bloc, in_layout(cells, layout))
+        problems = {(cell.unit, cell.row, cell.found.code, cell.found.span.column) for cell in scores.bad}
+        outcomes.append((scores.table.rows(), problems, [warning.code for warning in scores.warnings]))
+
+    assert outcomes[0] == outcomes[1]
+    assert {(cell.unit, cell.found.code) for cell in scores.bad} == {("p1", "E511"), ("p2", "E519")}
+    assert [warning.code for warning in scores.warnings] == ["W645"]
 
 
 def subtotals(row_count, *, has_blanks):

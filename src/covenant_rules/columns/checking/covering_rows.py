@@ -14,14 +14,14 @@ from typing import NamedTuple
 import numpy as np
 import polars as pl
 
-from covenant_rules.columns.checking.checks import blocs_of_rows, filled_cells, report_of_row
+from covenant_rules.columns.checking.checks import blocs_of_rows, filled_cells
 from covenant_rules.columns.checking.given_points import EARNED, are_impossible
 from covenant_rules.columns.exact.arrays import Mask
 from covenant_rules.columns.exact.plan import Plan
 from covenant_rules.columns.not_plain import NotPlainError
 from covenant_rules.columns.reading.cells import Finding
-from covenant_rules.columns.reading.names import YES_NO_KINDS, ColumnMeaning, Kind
-from covenant_rules.columns.reading.situations import Situation
+from covenant_rules.columns.reading.names import POINT_KINDS, YES_NO_KINDS, ColumnMeaning, Kind
+from covenant_rules.columns.reading.situations import Situation, report_of
 from covenant_rules.columns.reading.sources import ROW
 from covenant_rules.columns.reading.unit_registry import UnitRegistry
 from covenant_rules.columns.scores.row_group import POSITION, RowGroup
@@ -38,6 +38,8 @@ from covenant_rules.scoring.participation import has_row_for
 from covenant_rules.text.diagnostics import SpecError
 from covenant_rules.text.memo import once_per_value
 
+NO_ROWS: Mask = np.zeros(1, bool)  # one answer for all
+
 
 class Stage(NamedTuple):
     """A chunk as it stood after one stage: as it was *written*, and as *numbers* with their *scales*."""
@@ -48,7 +50,11 @@ class Stage(NamedTuple):
 
     def rows_of(self, meaning: ColumnMeaning) -> pl.Series:
         """Return the row of the table from which each cell of a column comes; null for an empty one."""
-        return self.written.get_column(f"{ROW}:{meaning.name}", default=self.written[ROW])
+        names = [meaning.name]
+        if meaning.kind is Kind.STATED:  # which has the agreed points too
+            names.append(f"{Kind.AGREED}:{meaning.key}")
+        own = [f"{ROW}:{name}" for name in names if f"{ROW}:{name}" in self.written]
+        return self.written.select(pl.coalesce(own or [ROW])).to_series()
 
 
 def settle_rows(
@@ -78,9 +84,10 @@ def settle_rows(
             if settlement.narrowed or settlement.awaited or (aggregates and settlement.removed):
                 raise NotPlainError(cause="covered")
             for key in settlement.removed:
-                removed[_column_of(key)].append(position)
+                for column in _columns_of(key) & meanings.keys():
+                    removed[column].append(position)
             for error, (at, *_others) in settlement.refusals:
-                refusals.append((position, _column_of(at), error))
+                refusals.append((position, at, error))
     return removed, refusals
 
 
@@ -88,16 +95,17 @@ def _history(
     position: int, stages: Sequence[Stage], meanings: Mapping[str, ColumnMeaning]
 ) -> History:
     """Return the history of one row. A cell that comes from another row of the table than before was entered anew."""
-    agreed = [meaning for meaning in meanings.values() if meaning.is_agreed]
+    agreed = [meaning for meaning in meanings.values() if meaning.kind is Kind.AGREED]
     entered = []
     for before, stage in pairwise([stages[0], *stages]):
         cells = filled_cells(stage.numbers.row(position, named=True), stage.scales, meanings)
         own_keys = [
-            meaning.heading
+            meaning.name
             for meaning in agreed
-            if stage.rows_of(meaning)[position] != before.rows_of(meaning)[position]
+            if meaning.name in cells
+            and stage.rows_of(meaning)[position] != before.rows_of(meaning)[position]
         ]
-        entered.append((entries_of(report_of_row("", cells, meanings)), own_keys))
+        entered.append((entries_of(report_of("", cells)), own_keys))
     return History.of_stages(entered)
 
 
@@ -118,12 +126,17 @@ def _corrected_rows(
         is_filled = first.is_not_null() | last.is_not_null()
         return is_filled.to_numpy(), first.ne_missing(last).to_numpy()
 
-    for name in meanings:
+    for name in _without_agreed(meanings):
         for cover in meanings.keys() & _covering_columns(group.covenant, name):
             has_cell, is_new_cell = filled_and_corrected(name)
             has_cover, is_new_cover = filled_and_corrected(cover)
             rows |= has_cell & has_cover & (is_new_cell | is_new_cover)
     return rows
+
+
+def _without_agreed(meanings: Mapping[str, ColumnMeaning]) -> dict[str, ColumnMeaning]:
+    """Return *meanings* without the columns `agreed:ID`, whose cells stand under `points:ID` too."""
+    return {name: meaning for name, meaning in meanings.items() if meaning.kind is not Kind.AGREED}
 
 
 def _covering_columns(covenant: Covenant, name: str) -> set[str]:
@@ -136,10 +149,10 @@ def _covering_columns(covenant: Covenant, name: str) -> set[str]:
     return columns - {name}
 
 
-def _column_of(key: str) -> str:
-    """Return the name of an entry's column; agreed points stand under that of stated ones."""
+def _columns_of(key: str) -> set[str]:
+    """Return the columns that may hold an entry; agreed points stand in two."""
     parts = Key.of(key)
-    return f"{Kind.STATED}:{parts.row}" if parts.prefix in POINTS else key
+    return {f"{kind}:{parts.row}" for kind in POINT_KINDS} if parts.prefix in POINTS else {key}
 
 
 def _candidates(group: RowGroup, meanings: Mapping[str, ColumnMeaning]) -> Mask:
@@ -147,46 +160,43 @@ def _candidates(group: RowGroup, meanings: Mapping[str, ColumnMeaning]) -> Mask:
     rows = np.zeros(len(group.table), bool)
     if not group.entered.keys:
         return rows
-    subtotals = set()
-    for name, meaning in meanings.items():
+    subtotals: dict[str, Mask] = {}  # with the rows that have agreed points inside
+    for name, meaning in _without_agreed(meanings).items():
+        is_agreed = group.is_agreed(meaning.key) if meaning.kind is Kind.STATED else NO_ROWS
         for column in meanings.keys() & _covering_columns(group.covenant, name):
             cover = meanings[column]
-            if _is_plain_subtotal(group.covenant, cover, meaning):
-                subtotals.add(cover.key)
+            if _is_subtotal(group.covenant, cover, meaning):
+                subtotals[cover.key] = subtotals.get(cover.key, NO_ROWS) | is_agreed
+                # A unit's subtotal lies over points that a meeting agreed.
+                rows |= _is_filled(group, cover) & ~group.is_agreed(cover.key) & is_agreed
+            elif cover.kind is not Kind.STATED:  # an exemption collides only with agreed points
+                rows |= _is_filled(group, cover) & is_agreed
             elif _may_collide(group.covenant, cover, meaning):
                 rows |= _is_filled(group, cover) & _is_filled(group, meaning)
     for key in group.entered.keys:
         rows |= group.entered.has_cell(key) & _is_exempt_by_registration(group, key)
-    for key in subtotals & group.entered.keys:
-        if not meanings[f"{Kind.STATED}:{key}"].is_agreed or _has_agreed_inside(
-            group, key, meanings
-        ):
-            rows |= _does_not_add_up(group, key)
+    for key in subtotals.keys() & group.entered.keys:
+        # A meeting's subtotal overrules the unit's points inside, and need agree only with its own.
+        must_add_up = group.entered.has_cell(key) & (~group.is_agreed(key) | subtotals[key])
+        if must_add_up.any():
+            rows |= must_add_up & _does_not_add_up(group, key)
     return rows
 
 
-def _is_plain_subtotal(covenant: Covenant, cover: ColumnMeaning, covered: ColumnMeaning) -> bool:
+def _is_subtotal(covenant: Covenant, cover: ColumnMeaning, covered: ColumnMeaning) -> bool:
     """Say whether a column has the points of a content, and another those of a criterion for the same single period."""
     outer, inner = Key.of(cover.name), Key.of(covered.name)
     if not (cover.kind is covered.kind is Kind.STATED) or hides_tie_breaker(covenant, cover.key):
         return False
-    is_same_period = outer.period == inner.period and bool(outer.period or not covenant.periods)
-    return is_same_period and (cover.is_agreed or not covered.is_agreed)
+    return outer.period == inner.period and bool(outer.period or not covenant.periods)
 
 
 def _may_collide(covenant: Covenant, cover: ColumnMeaning, covered: ColumnMeaning) -> bool:
-    """Say whether the rule looks at a cell of *cover* and one of *covered* within one stage."""
-    if cover.kind is not Kind.STATED:
-        return covered.is_agreed
+    """Say whether the rule looks at the points of *cover* and a cell of *covered* within one stage."""
     if covered.kind in (Kind.MEASURE, Kind.INVALID):
         may_level = len(covenant.periods) > 1 and "@" not in cover.key
         return may_level or hides_tie_breaker(covenant, cover.key)
     return True
-
-
-def _has_agreed_inside(group: RowGroup, key: str, meanings: Mapping[str, ColumnMeaning]) -> bool:
-    agreed = (name for name, meaning in meanings.items() if meaning.is_agreed)
-    return any(key in rows_over(group.covenant, name) for name in agreed)
 
 
 def _is_filled(group: RowGroup, meaning: ColumnMeaning) -> Mask:

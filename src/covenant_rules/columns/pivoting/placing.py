@@ -13,7 +13,7 @@ from typing import NamedTuple
 
 import numpy as np
 import polars as pl
-from attrs import define, evolve, field
+from attrs import define, field
 
 from covenant_rules.columns.exact.arrays import Ints, Mask
 from covenant_rules.columns.not_plain import NotPlainError
@@ -55,14 +55,12 @@ class Placer:
     """Places the cells of one stage, whose rows *is_at_stage* marks.
 
     Attributes:
-        agreed: the columns of stated points that the table calls agreed.
         refusals: the refused cells so far, each with the position of its row.
         has_equal_repeats: whether a unit gave the same target or `ranked` twice.
     """
 
     source: Source
     known: KnownColumns
-    agreed: frozenset[str]
     rows: pl.DataFrame
     is_at_stage: Mask
     headings: list[tuple[str, str]]
@@ -123,7 +121,7 @@ class Placer:
             if isinstance(meaning, Diagnostic):
                 errors[number] = meaning
             else:
-                meanings[number] = evolve(meaning, is_agreed=column in self.agreed)
+                meanings[number] = meaning
         if errors and MEASURE not in self.rows:  # its header was checked under every period
             raise NotPlainError(cause="unknown_period")
         is_unknown = is_filled & np.isin(name_of, list(errors))
@@ -186,8 +184,8 @@ class Placer:
             if file_of(self.rows[ROW][original]) is not file_of(self.rows[ROW][repeat]):
                 raise NotPlainError  # the readers of a folder name both files
             unit = self.rows[UNIT][repeat]
-            error = diagnostic(REPORTED_TWICE, unit=unit, measure=meaning.heading)
-            self._refuse(repeat, meaning.heading, cells[repeat], error)
+            error = diagnostic(REPORTED_TWICE, unit=unit, measure=meaning.name)
+            self._refuse(repeat, meaning.name, cells[repeat], error)
 
     def _refuse(self, position: int, column: str, value: object, error: Diagnostic) -> None:
         cell = BadCell(self.rows[ROW][position] + 1, column, value, error)

@@ -1,8 +1,8 @@
 """What the columns of a table are called, and what each name stands for.
 
 A measure has its id (`measure@period` where the covenant has periods). What a report or a registration
-says beside measures has the same words as there: `points:ID`, `waiver:LINE`, `not_applicable:ID`,
-`invalid:MEASURE`, `target:ID.SETTING` and `ranked`.
+says beside measures has the same words as there: `points:ID`, `agreed:ID`, `waiver:LINE`,
+`not_applicable:ID`, `invalid:MEASURE`, `target:ID.SETTING` and `ranked`.
 """
 
 from __future__ import annotations
@@ -70,6 +70,7 @@ class Kind(StrEnum):
     RANKED = "ranked"
     TARGET = "target"
     STATED = STATED
+    AGREED = AGREED
     WAIVER = WAIVER
     NOT_APPLICABLE = NOT_APPLICABLE
     INVALID = INVALID
@@ -77,7 +78,8 @@ class Kind(StrEnum):
 
 YES_NO_KINDS = (Kind.WAIVER, Kind.NOT_APPLICABLE, Kind.INVALID)  # special rows that hold yes or no
 OF_THE_YEAR = (Kind.TARGET, Kind.RANKED)  # facts of a registration, which have no period
-PREFIXES = (Kind.TARGET, Kind.STATED, *YES_NO_KINDS)
+POINT_KINDS = (Kind.STATED, Kind.AGREED)
+PREFIXES = (Kind.TARGET, *POINT_KINDS, *YES_NO_KINDS)
 
 
 @frozen
@@ -93,7 +95,6 @@ class ColumnMeaning:
     quantity: Quantity
     title: str = ""
     standard: Fraction = Fraction(0)
-    is_agreed: bool = False
     target_unit: SettingUnit | None = None
 
     def parse(self, cell: object, decimal_mark: str | None = None) -> Fraction:
@@ -116,11 +117,6 @@ class ColumnMeaning:
         """The line or criterion of a target, and its setting."""
         name, _, setting = self.key.rpartition(".")
         return name, setting
-
-    @property
-    def heading(self) -> str:
-        """The name in the table's header. It differs from `name` for agreed points, which are scored as stated ones."""
-        return f"{AGREED}:{self.key}" if self.is_agreed else self.name
 
     @property
     def name(self) -> str:
@@ -256,11 +252,12 @@ def _columns_of_target(
 
 
 def _special_columns(covenant: Covenant, period: str | None) -> Iterator[ColumnMeaning]:
-    """Yield the columns for special rows, for one period or for the year: stated points, exemptions and waivers."""
+    """Yield the columns for special rows, for one period or for the year: points, exemptions and waivers."""
     for name, node in covenant.nodes.items():
-        yield ColumnMeaning(
-            Kind.STATED, id_at_period(name, period), STATED_POINTS, standard=node.points
-        )
+        for kind in POINT_KINDS:
+            yield ColumnMeaning(
+                kind, id_at_period(name, period), STATED_POINTS, standard=node.points
+            )
         if may_be_claimed(node):
             yield ColumnMeaning(Kind.NOT_APPLICABLE, id_at_period(name, period), SWITCH)
     # A juror who was absent is marked as not applicable.

@@ -100,7 +100,7 @@ def _situations_of_group(
     for name, meaning in meanings.items():
         if meaning.kind is Kind.STATED and meaning.key in entered.keys:
             is_of_one_period = "@" in name or not has_periods
-            if entered.is_mixed and is_of_one_period and not meaning.is_agreed:
+            if entered.is_mixed and is_of_one_period:
                 plain[name] = meaning.key
             else:
                 special[name] = np.broadcast_to(entered.has_cell(meaning.key), len(table))

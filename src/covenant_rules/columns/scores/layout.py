@@ -27,7 +27,7 @@ from covenant_rules.columns.exact.results import (
     only,
     settled,
 )
-from covenant_rules.columns.reading.names import ColumnMeaning, Kind
+from covenant_rules.columns.reading.names import POINT_KINDS, ColumnMeaning, Kind
 from covenant_rules.columns.reading.unit_registry import PEER, UnitRegistry
 from covenant_rules.columns.scores.denominators import denominators_of
 from covenant_rules.columns.scores.ranking import HIGH, LOW, RANKED, RANKS, TIE
@@ -203,7 +203,7 @@ def with_quick_ranks(
         return layout
     places, wide = _needed_places(registry, meanings, names, any_fractions)
     # Entered points may be any fraction, such as 25/3.
-    if any(meaning.kind is Kind.STATED for meaning in meanings.values()):
+    if any(meaning.kind in POINT_KINDS for meaning in meanings.values()):
         places = {}
     estimated = tuple(name for name in names if name in wide)
     roundings = {**layout.roundings, **dict.fromkeys(estimated, ESTIMATE)}
