@@ -74,6 +74,17 @@ def test_a_prefilled_figure_of_another_post_keeps_a_row_and_is_read_again():
     assert cr.score(again)["an"].total == 40
 
 
+def test_a_form_from_before_a_promotion_lacks_only_the_new_posts_periods():
+    bloc = staff()
+    covenant = m.read(m.Covenant, bloc)
+    promoted = [m.Registration("an", "An", post={"h1": "clerk", "h2": "leader"})]
+
+    (error,) = cr.check(covenant, registrations=promoted, reports=filled(blank_form(bloc, unit="an"), "an"))
+
+    assert "Team, H2" in error.message("en")
+    assert "Team, H1" not in error.message("en")
+
+
 def test_only_a_stated_treatment_lets_a_person_claim_an_exemption():
     claim = [{"unit": "an", "not_applicable:work": "yes", "note": "No tasks"}]
 

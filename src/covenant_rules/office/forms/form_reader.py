@@ -171,11 +171,16 @@ def _units_with_rows_of_other_posts(form: FilledForm) -> set[str]:
             on_last_page.add(unit)
         if unit in on_last_page or unit in units or unit not in reporters:
             continue
-        other_posts = OtherPosts(fill(form.bloc.covenant, reporters[unit]), reporters[unit].posts)
+        other_posts = _other_posts(form.bloc, unit)
         is_heading = key.startswith(REMARK_KEY_PREFIX)
         if other_posts.have_part(key[1:]) if is_heading else other_posts.have_key(key):
             units.add(unit)
     return units
+
+
+def _other_posts(bloc: Bloc, unit: str) -> OtherPosts:
+    registration = Vocabulary.of(bloc).reporters[unit]
+    return OtherPosts(fill(bloc.covenant, registration), registration.posts)
 
 
 def _new_ids(
@@ -452,6 +457,7 @@ class _Reader:
             and row.kind is Kind.MEASURE
             and row.key not in sums
             and page != last_page
+            and not _other_posts(form.bloc, row.unit).have_key(row.key)
             # The form may have gone out while the link still gave this figure at every stage.
             and row.key not in form.bloc.links.figures.get(row.unit, ())
         ]
