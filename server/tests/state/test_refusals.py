@@ -153,10 +153,10 @@ def published_with_contradictions(folder):
     )
     edit(folder / "covenant.yaml", "target: 100", "target: 0.9")
     edit(folder / "awards.yaml", "\nballots:", f"{ELECTION}\nballots:")
+    edit(folder / "awards.yaml", "xa-a: 4", "xa-a: 7, xa-b: 5")
     with earlier_release():
         bloc = Bloc.from_folder(folder)
         head = bloc.enter("@head")
-        head.submit("votes", {"xa-a:suy-ton": "7", "xa-b:suy-ton": "5"})
         head.approve(*UNITS)
         return bloc, head, head.publish().url
 
@@ -184,6 +184,9 @@ def test_a_published_year_is_mended_step_by_step_and_published_again(database, f
     head.submit("votes", {"xa-b:suy-ton": "2"})
     assert "Xã B 94,44" in head.publish().text  # 80 / 90 of 50 points, and 40 + 10
     assert [bloc.total("xa-a"), Publication.objects.count()] == [100, 2]
+    assert NOTICE not in head.get("units/xa-a").text
+    head.post("next-year")
+    assert bloc.year.successors.exists()
 
 
 def test_a_refused_folder_opens_only_the_year_that_came_from_it(database, folder):

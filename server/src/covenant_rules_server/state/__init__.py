@@ -10,8 +10,10 @@ Start at `snapshots.py`. A *snapshot* is a round at one moment: the texts that `
   `winners.py`, `export.py` and the board's `summary.py`. `facts.py` has the tables of violations and the like.
 - The work: `permissions.py` says who may do what, `progress.py` how far a unit is, `debts.py` what others still owe,
   `rounds_due.py` which round to work on, and `agenda.py` what each account does next. `log.py` lists all acts.
+  Publishing waits for `preconditions.py`, and for the stored input that `refusals.py` says to mend.
 - A new edition: `differences.py` compares the texts, `meanings.py` and `renames.py` pair their ids, and `effects.py`
   finds what would change. `target_values.py`, `kept_targets.py` and `references.py` keep targets and conditions.
+  `removals.py` names what the edition would remove, and `mergers.py` what a merger moves and its undoing restores.
 - Other years: `sources.py`, `failed_records.py` and `unranked.py`.
 
 An *act* is something stored, such as a figure or a signature. Acts are only added, so a greater `pk` is a later one.
