@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import covenant_rules as cr
+from attrs import evolve
 from django.utils.timezone import localdate
 from django.utils.translation import gettext as _
 
@@ -16,6 +17,7 @@ from covenant_rules_server.state.preconditions import unmet_preconditions
 from covenant_rules_server.state.progress import progress_of_all
 from covenant_rules_server.state.refusals import check_results
 from covenant_rules_server.state.snapshots import Snapshot, Version
+from covenant_rules_server.state.warnings import of_round
 
 
 def publish(actor: Actor, round_: Round, seen: Version) -> Publication:
@@ -28,6 +30,8 @@ def publish(actor: Actor, round_: Round, seen: Version) -> Publication:
     records = (bytes(publication.record) for publication in earlier.order_by("-pk"))
     continued = next(filter(is_intact, records), None)
     bloc, stage = results.current_bloc(snapshot)
+    # With its warnings, so that the record gives no per cent sign to a figure that may be a fraction.
+    bloc = evolve(bloc, warnings=tuple(of_round(snapshot)))
     standings = results.standings(snapshot)
     papers = cr.papers(results.with_policy(snapshot, standings), office=round_.year.office or None)
     contents = {
