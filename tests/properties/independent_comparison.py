@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import re
 from collections import Counter
 
 from tests.differential.independent import score
@@ -13,6 +14,7 @@ import covenant_rules as cr
 
 NO_LIMITS = ("E232", "E343")  # the scorer does not work out whether a figure or a line has an upper limit
 IMPOSSIBLE_POINTS = "E522"
+PERCENT_OR_FRACTION = "E530"
 YEARS = 8  # reports for each covenant, which takes longer to read than to score
 YEARS_WITH_A_MEETING = (5, 6, 7)
 
@@ -89,6 +91,8 @@ def _foreseen_errors(units, reports):
     codes = set()
     if any(row["measure"].startswith("points:") for row in reports.rows):
         codes.add(IMPOSSIBLE_POINTS)
+    if any(re.fullmatch(r"0\.[5-9]\d*", str(row["value"])) for row in reports.rows):
+        codes.add(PERCENT_OR_FRACTION)
     for unit in units:
         for figures in unit.periods:
             codes.update(code for line, _ in figures.report.lines for code in figures.errors(line))

@@ -19,7 +19,14 @@ def warned(page):
     return " ".join(line.text for line in page.main.xpath(".//div[@class='message warning']//li"))
 
 
-def test_a_warning_stands_on_the_form_and_its_review_but_not_before_rivals(bloc):
+def with_low_target(folder):
+    """Return a bloc in which a rate of 0.9 only gets a warning; against a target of 50 % or more it is refused."""
+    edit(folder / "covenant.yaml", "target: 100", "target: 40")
+    return Bloc.from_folder(folder)
+
+
+def test_a_warning_stands_on_the_form_and_its_review_but_not_before_rivals(database, folder):
+    bloc = with_low_target(folder)
     bloc.set(own_form_first=None)
     clerk = bloc.enter("xa-a")
     assert "là 0,9 %" in warned(clerk.fill("xa-a", {"rate": "0,9"}))
@@ -30,6 +37,14 @@ def test_a_warning_stands_on_the_form_and_its_review_but_not_before_rivals(bloc)
     assert (bool(warned(appraiser.get("units/xa-a"))), rival.status, warned(rival)) == (True, 200, "")
     assert warned(appraiser.get("units/xa-b")) == ""
     assert warned(appraiser.fill("xa-a", {"rate": "90"}, "ghi nhầm")) == ""
+
+
+def test_a_rate_under_one_is_saved_only_with_its_sign(bloc):
+    clerk = bloc.enter("xa-a")
+    assert "1 mục chưa lưu được" in clerk.fill("xa-a", {"rate": "0,75"}).text
+    assert "Đã lưu 1 mục" in clerk.fill("xa-a", {"rate": "0,75%"}).text
+    assert "Không có gì thay đổi" in clerk.fill("xa-a").text
+    assert bloc.figure("xa-a", "rate").value == "0.75%"
 
 
 @pytest.mark.slow
@@ -112,7 +127,8 @@ def test_points_that_jurors_give_have_no_target_and_a_refused_count_no_decimal_e
 
 
 @pytest.mark.slow
-def test_published_results_warn_only_of_figures_that_count(bloc):
+def test_published_results_warn_only_of_figures_that_count(database, folder):
+    bloc = with_low_target(folder)
     bloc.enter("xa-a").fill("xa-a", {"rate": "0,9"}, then="hand-in")
     bloc.enter("xa-b").fill("xa-b", {"rate": "0,8"}, then="hand-in")
     bloc.enter("@appraiser").fill("xa-a", {"rate": "90"}, "ghi nhầm")
@@ -125,7 +141,8 @@ def test_published_results_warn_only_of_figures_that_count(bloc):
 
 def test_a_figure_with_the_number_of_its_criterion_is_named_by_its_title(folder):
     measures = {"3": {"title": "Tỷ lệ đến lớp", "unit": "percent", "low": 0, "high": 100, "decimals": 2}}
-    criterion = {"id": "3", "title": "Giáo dục", "points": 10, "rule": "core.percentage", "from": {"value": "3"}}
+    criterion = {"id": "3", "title": "Giáo dục", "points": 10, "from": {"actual": "3"}}
+    criterion |= {"rule": "core.proportional", "with": {"target": 40, "exceed": "stop"}}
     terms = cr.definition(cr.load(folder))["covenant"]
     terms |= {"measures": measures, "contents": [{"id": "I", "title": "Chung", "points": 10, "criteria": [criterion]}]}
     terms.pop("scale", None)

@@ -304,7 +304,9 @@ def test_an_approval_without_a_stored_total_falls_too(database):
     assert "vừa có thay đổi" in head.submit(stale, {"unit": "a", "asked": ""}, having="approve").text
 
 
-def test_warnings_stand_on_the_pages_of_results(bloc):
+def test_warnings_stand_on_the_pages_of_results(database, folder):
+    edit(folder / "covenant.yaml", "target: 100", "target: 40")  # against 50 % or more, 0.9 is refused
+    bloc = Bloc.from_folder(folder)
     head = bloc.enter("@head")
     owner = bloc.enter("xa-a")
     owner.fill("xa-a", {"rate": "0,9"})
@@ -312,7 +314,7 @@ def test_warnings_stand_on_the_pages_of_results(bloc):
     published = head.publish().url
     for path in ("", "papers", published):
         assert ["có thể ảnh hưởng" in who.get(path).text for who in (head, bloc.enter("xa-b"))] == [True, False], path
-    year = {"covenant": (SMALL / "covenant.yaml").read_text("utf-8"), "reports": "unit,rate\nxa-a,0.9"}
+    year = {"covenant": (folder / "covenant.yaml").read_text("utf-8"), "reports": "unit,rate\nxa-a,0.9"}
     for path, body in (("/score", year), ("/api/v1/score", year | {"reports": [year["reports"]]})):
         assert [
             warning["code"] for warning in Person().client.post(path, body, "application/json").json()["warnings"]
