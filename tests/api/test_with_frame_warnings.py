@@ -14,7 +14,7 @@ CRITERIA = [
 # The unused measure gives the covenant a warning of its own.
 COVENANT = cr.covenant_of("Covenant", CRITERIA, measures={"unused": m.Measure("Unused", "count", low=0, high=9)})
 ROWS = [{"unit": unit, "1": rate, "2": 1} for unit, rate in {"An Bình": 95, "Hòa Lợi": 90, "Tân Phú": 80}.items()]
-SLIPPED = [{**ROWS[0], "1": 0.95}, *ROWS[1:]]
+SLIPPED = [{**ROWS[0], "1": 0.45}, *ROWS[1:]]
 
 
 def codes(bloc):
