@@ -113,6 +113,10 @@ class Office:
             is_to_rewrite = any(one.code in UNTIL_REWRITTEN for one in told)
             if not remedies and is_to_rewrite and self.book.rewrite not in done:
                 remedies = [self.book.rewrite]
+            # Units report only once the workbook is accepted, which takes rewriting it.
+            is_refused = any(one.code[0] == "E" and one.code in UNTIL_REWRITTEN for one in told)
+            if remedies == [self.report] and is_refused:
+                remedies = [self.book.rewrite, self.report]
             if not remedies:
                 break
             for remedy in remedies:
