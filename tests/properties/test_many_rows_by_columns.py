@@ -153,7 +153,14 @@ def outcome(covenant, registrations, rows):
     try:
         bloc = cr.load(covenant, registrations=registrations, reports=rows)
     except cr.CovenantError as error:
-        return [(problem, problem.span) for problem in error.diagnostics]
+        problems = [(problem, problem.span) for problem in error.diagnostics]
+        if error.bloc is None:
+            return problems
+        return problems, scored(evolve(error.bloc, refusals=()))  # as it is read in a record
+    return scored(bloc)
+
+
+def scored(bloc):
     standings = cr.score(bloc)
     # A card computes its fields when they are read, which must happen under the switch.
     results = [(evolve(result.card), result.position) for result in standings]

@@ -141,10 +141,11 @@ def _has_respelt_names(owners: Owners) -> bool:
 
 
 def _named(rows: pl.DataFrame, owners: Owners, first_rows: Ints) -> pl.DataFrame:
-    """Return the units of *first_rows*. As in a folder, each has its first spelling, and its last bloc."""
+    """Return the units of *first_rows*. As in a folder, each has its first spelling and first bloc, as last spelt."""
     position = pl.col("position")
     names = owners.shared.group_by(UNIT).agg(name_at=position.first())
-    blocs = owners.shared.drop_nulls(BLOC).group_by(UNIT).agg(bloc_at=position.last())
+    in_first_bloc = position.filter(pl.col(BLOC) == pl.col(BLOC).first())
+    blocs = owners.shared.drop_nulls(BLOC).group_by(UNIT).agg(bloc_at=in_first_bloc.last())
     units = pl.DataFrame({UNIT: owners.unit_of[first_rows], "position": first_rows})
     for places in (names, blocs):
         units = units.join(places, on=UNIT, how="left", maintain_order="left")
