@@ -186,7 +186,7 @@ def test_rows_lie_in_the_order_of_the_file(covenant, tmp_path):
     """The result has the units of the evidence in its order, blocs scattered over it."""
     made = reports(MOST)
     table = evidence(made).take(pa.array([(n * 7) % MOST for n in range(MOST)]))
-    cr.batch(covenant, write(tmp_path / "in.parquet", table), tmp_path / "out.parquet")
+    cr.batch(covenant, write(tmp_path / "in.parquet", table), tmp_path / "out.parquet", decimals=None)
     assert read(tmp_path / "out.parquet").column("unit").to_pylist() == table.column("unit").to_pylist()
     names = set(next(iter(rows_of(tmp_path / "out.parquet").values())))
     assert rows_of(tmp_path / "out.parquet") == only(wanted(covenant, made), names)
@@ -220,7 +220,7 @@ def test_one_wrong_row_in_a_hundred_is_told_and_the_rest_is_scored(covenant, tmp
     """Exactly the wrong rows stand in the side file with code and reason; all others have exact scores."""
     made = reports(MOST)
     table, told = spoilt(made)
-    done = cr.batch(covenant, write(tmp_path / "in.csv", table), tmp_path / "out.parquet", language="en")
+    done = cr.batch(covenant, write(tmp_path / "in.csv", table), tmp_path / "out.parquet", language="en", decimals=None)
     assert (done.scored, done.refused) == (MOST - 15, 15)
     bad = bad_rows(tmp_path / "out.bad.csv")
     assert [(row["row"], row["column"], row["value"], row["code"]) for row in bad] == told

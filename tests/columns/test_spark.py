@@ -167,6 +167,24 @@ def test_monthly_points_with_blanks_and_leave_give_what_one_machine_gives(sessio
     same(spark.score(session.createDataFrame(table), covenant, decimals=2), cr.score(covenant, table, decimals=2))
 
 
+def test_agreed_points_in_one_bloc_change_no_types_and_count(session):
+    covenant = cr.covenant_of("Marks", [cr.Criterion("work", "Work", 40, rule="core.percentage")])
+    table = pa.table(
+        {
+            "unit": list("abcd"),
+            "bloc": list("1123"),
+            "measure": ["agreed:work", "points:work", "work", "points:work"],
+            "value": ["100/3", "30", "50", "10"],
+            "note": ["The meeting", None, None, None],
+        }
+    )
+
+    scores = spark.score(session.createDataFrame(table), covenant)
+
+    same(scores, cr.score(covenant, table))
+    assert [float(row["points:A"]) for row in scores.sort("unit").collect()] == [33.333333, 30, 20, 10]
+
+
 def test_refused_cells_stop_the_job_or_are_told(session, tmp_path):
     """A cell that means nothing, or a second row of a registered unit, stops a strict job; else it is left out and named."""
     covenant = covenant_of(tmp_path, "competition")
@@ -255,7 +273,7 @@ def test_long_form_and_stages_are_as_on_one_machine(session, tmp_path):
         spark.score(frame, covenant, stage="q1")
 
 
-def test_targets_of_one_bloc_decide_the_types_of_all(session):
+def test_targets_in_one_bloc_change_no_types(session):
     line = {
         "id": "plan",
         "award": "core.proportional",
