@@ -11,6 +11,7 @@ from tests.properties.office_year import Files, filled_form, reply_time, settled
 
 import covenant_rules as cr
 from covenant_rules import model as m
+from covenant_rules.cli import run
 from covenant_rules.plugin import Points, Sector
 
 RATE = cr.Criterion("rate", "Files online (%)", 60, rule="core.achievement", with_={"target": 80})
@@ -47,6 +48,17 @@ def test_a_form_of_another_year_is_refused(printed, now, codes):
         assert [problem.code for problem in refusal.value.bloc.refusals] == codes
     else:
         assert cr.score(bloc_of(now, form))["a"].total == 54
+
+
+def test_prefill_carries_the_answers_of_a_form_whose_year_was_corrected(tmp_path):
+    form = tmp_path / "reports.xlsx"
+    form.write_bytes(filled_form(bloc_of("Covenant of 2026"), "en"))
+    for name, text in bloc_of("Covenant of 2027").texts.items():
+        if name.endswith(".yaml"):
+            (tmp_path / name).write_text(text, encoding="utf-8")
+
+    assert run(["form", str(tmp_path), "--prefill", "final", "--out", str(form)]) == 0
+    assert cr.score(cr.load(tmp_path))["a"].total == 54
 
 
 def test_the_next_school_year_follows_the_title():
