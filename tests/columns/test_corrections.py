@@ -119,6 +119,20 @@ def test_a_correction_under_a_name_that_corrects_lacks_is_told_and_a_skipped_sta
     assert [w.values["earlier"].en for w in scores.warnings if w.code == "W656"] == missing
 
 
+@pytest.mark.parametrize("shape", [list, as_long], ids=["wide", "long"])
+@pytest.mark.parametrize(("earlier", "later"), [("points:a", "agreed:a"), ("agreed:a", "points:a")])
+def test_later_points_replace_those_of_the_other_kind(shape, earlier, later):
+    """An earns 30 for no late report, beside the points of `a`."""
+    unit = {"unit": "An", "bloc": "x", "note": "Hội nghị"}
+    rows = [
+        unit | {"stage": "self", earlier: "20", "late": "0", "done": "0", TARGET: "100"},
+        unit | {"stage": "review", later: "31"},
+    ]
+    with replaced(ONLY_COLUMNS):
+        scores = cr.score(covenant(periods=False), frame(shape(rows)), stage="review")
+    assert scores.table["total"].to_list() == [61]
+
+
 if __name__ == "__main__":
     for seed in range(*map(int, sys.argv[1:])):
         print(seed, end="\r")
