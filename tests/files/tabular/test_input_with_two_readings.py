@@ -96,6 +96,15 @@ def test_every_route_refuses_two_readings_and_takes_the_way_out(kind, others, tm
     assert batch_of(as_csv(header, *further, *mended), tmp_path)[0][AN] == earned(1250, 75)
 
 
+@pytest.mark.parametrize("others", [1, 2100])
+def test_a_signature_between_two_tables_is_no_unit(others, tmp_path):
+    further = [[f"Đội {number}", 900, 80] for number in range(others)]
+    signature = [["Giám đốc", "", ""], ["Lê Văn An", "", ""]]
+    data = as_csv(TITLES, [AN, 1250, 75], *signature, TITLES, *further, *signature)
+    scores, codes = batch_of(data, tmp_path)
+    assert (len(totals(data)), len(scores), codes) == (others + 1, others + 1, set())
+
+
 def test_a_column_without_ordinary_per_cents_is_refused_whole():
     frame = {"unit": ["a", "b", "c"], "thu": [1, 1, 1], "rate": [0.95, 1.04, 0.4]}
     assert [cell.found.code for cell in cr.score(cr.load(covenant()), frame).bad] == ["E530"] * 3

@@ -26,16 +26,25 @@ def check_doubtful_rows(table: Table) -> Iterator[Diagnostic]:
 def _signatures_among_units(table: Table) -> Iterator[Diagnostic]:
     """Refuse the names without figures that were skipped as signatures, although the list of units goes on.
 
-    A post such as `Giám đốc` (director) with one name under it, and no later report, is a signature.
+    A post such as `Giám đốc` (director) with one name under it, and no later report under the same header, is a signature.
     """
     column = table.layout.roles[UNIT]
+    labels = table.layout.header.labels.get(column, ())
     for row in table.signed_under_report:
         name = table.grid.merged_text(row, column)
         first, second = (table.grid.text(below, column) for below in (row + 1, row + 2))
         are_names = first and second and not (is_signature(first) or is_signature(second))
-        has_later_report = row < max(table.rows, default=0)
-        if not is_post(name) or has_later_report or are_names or is_post(first):
+        goes_on = row < max(table.rows, default=0) and not _has_header_below(table, row)
+        if not is_post(name) or goes_on or is_post(first) or (are_names and second not in labels):
             yield _error(table, name, (row, column), "signature")
+
+
+def _has_header_below(table: Table, row: int) -> bool:
+    """Say whether the header is repeated between *row* and the next report."""
+    column = table.layout.roles[UNIT]
+    labels = table.layout.header.labels.get(column, ())
+    next_report = next(later for later in table.rows if later > row)
+    return any(table.grid.text(between, column) in labels for between in range(row, next_report))
 
 
 def _dittos_and_notes(table: Table) -> Iterator[Diagnostic]:
