@@ -234,7 +234,8 @@ def test_a_unit_with_rows_only_at_another_stage_is_awaited(header):
 
 
 @pytest.mark.parametrize("header", [["unit", "bloc", "measure", "value"], ["Đơn vị", "Khối", "Chỉ tiêu", "Kết quả"]])
-def test_both_halves_of_a_unit_that_moved_are_refused(header):
-    rows = [[AN, "x", "thu", 1250], [AN, "y", "rate", 75], [BINH, "x", "thu", 900], [BINH, "x", "rate", 80]]
+@pytest.mark.parametrize("stray", ["rate", "invalid:thu"])
+def test_both_halves_of_a_unit_that_moved_are_refused(header, stray):
+    rows = [[AN, "x", "thu", 1250], [AN, "y", stray, 1], [BINH, "x", "thu", 900], [BINH, "x", "rate", 80]]
     table = cr.score(cr.load(covenant()), pl.DataFrame(rows, header, orient="row")).table
     assert table["status"].to_list() == ["refused", "refused", "final"]

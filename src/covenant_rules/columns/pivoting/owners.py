@@ -178,7 +178,7 @@ def _grant_claims(
 def moved_units(owners: Owners, key_of: Ints, is_counted: Mask) -> Iterator[tuple[int, int]]:
     """Yield the first positions of two namesakes that may be the halves of one unit which has moved.
 
-    They share no key, and every other unit gives all their keys. That is not so in a list of rare violations.
+    They share no key, and one lacks a key that every other unit gives. That is not so in a list of rare violations.
     Only the rows of the stages that count are compared.
     """
     if owners.shared.is_empty():
@@ -197,7 +197,7 @@ def moved_units(owners: Owners, key_of: Ints, is_counted: Mask) -> Iterator[tupl
     givers = np.bincount(np.append(key_of[is_other], halves["key"].to_numpy()))
     is_given_by_all = givers >= max(int(unit_count), 2)
     halves = halves.with_columns(is_usual=is_given_by_all[halves["key"].to_numpy()])
-    firsts = halves.filter(pl.col("is_usual").all().over("name"), pl.col(UNIT).is_first_distinct())
+    firsts = halves.filter(pl.col("is_usual").any().over("name"), pl.col(UNIT).is_first_distinct())
     pairs = firsts.select(pl.col("position").first().over("name").alias("first"), "position")
     yield from pairs.filter(pl.col("first") != pl.col("position")).iter_rows()
 

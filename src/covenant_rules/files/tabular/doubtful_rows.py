@@ -26,7 +26,7 @@ def check_doubtful_rows(table: Table) -> Iterator[Diagnostic]:
 def _signatures_among_units(table: Table) -> Iterator[Diagnostic]:
     """Refuse the names without figures that were skipped as signatures, although the list of units goes on.
 
-    A post such as `Giám đốc` (director) with one name under it, and no later report under the same header, is a signature.
+    A post such as `Giám đốc` (director) with one name under it, and no more reports in its table, is a signature.
     """
     column = table.layout.roles[UNIT]
     labels = table.layout.header.labels.get(column, ())
