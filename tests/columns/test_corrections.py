@@ -133,6 +133,16 @@ def test_later_points_replace_those_of_the_other_kind(shape, earlier, later):
     assert scores.table["total"].to_list() == [61]
 
 
+@pytest.mark.parametrize("way", [ONLY_COLUMNS, UNIT_BY_UNIT], ids=["columns", "by unit"])
+def test_a_row_of_a_later_stage_moves_no_unit_to_another_bloc(way):
+    figures = {"rate": 50, "late": 0, "done": 0, TARGET: 100}
+    places = [("An", "x", "self"), ("Ba", "x", "self"), ("An", "y", "review"), ("Ba", "x", "review")]
+    rows = [{"unit": unit, "bloc": bloc, "stage": stage, **figures} for unit, bloc, stage in places]
+    with replaced(way):
+        scores = cr.score(covenant(periods=False), frame(rows), stage="self")
+    assert scores.table.select("unit", "bloc").rows() == [("An", "x"), ("Ba", "x")]
+
+
 if __name__ == "__main__":
     for seed in range(*map(int, sys.argv[1:])):
         print(seed, end="\r")
