@@ -5,7 +5,7 @@ from .people import account
 
 def open_agency(leaders="Lan\nMinh"):
     """Return the head and a year with these *leaders*, and with the clerks An and Bình."""
-    head = account("chu-tich", (None, "board", ""))
+    head = account("truong", (None, "board", ""))
     agency = head.open_year("Văn phòng", "nghi-dinh-335", edition="2025")
     for names, post in ((leaders, "lanh-dao"), ("An\nBình", "chuyen-mon")):
         if names:

@@ -199,6 +199,7 @@ def test_backup_and_restore_by_button_and_a_clean_stop(installation):
     assert server.process.wait() == 0
     assert {path.name for path in server.data.iterdir()} <= {
         "backups",
+        "links.txt",
         "secret.key",
         "postgresql.txt" if server.postgresql else "year.sqlite3",
     }

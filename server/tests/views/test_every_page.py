@@ -9,6 +9,7 @@ from django.core.cache import cache
 
 from covenant_rules_server.models import Year
 from covenant_rules_server.state.snapshots import Snapshot
+from covenant_rules_server.wording import GROUP_TITLES
 
 from ..addresses import routes
 from ..decree import month_of_work, open_agency
@@ -70,7 +71,9 @@ def raw_keys(page):
     # The library's page of results lists its warnings as `check` prints them.
     for hidden in main.xpath(".//style | .//script | .//section[@id='lints']"):
         hidden.drop_tree()
-    return {key for key in RAW.findall(" ".join(main.itertext())) if not ENGLISH.fullmatch(key)}
+    keys = {key for key in RAW.findall(" ".join(main.itertext())) if not ENGLISH.fullmatch(key)}
+    # Rules of awards give a group no title, so that page quotes its id.
+    return keys - GROUP_TITLES.keys() if route_of(page.url) in ("preview", "page") else keys
 
 
 def route_of(url):
