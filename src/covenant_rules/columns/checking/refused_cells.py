@@ -67,7 +67,7 @@ def _spans_at_fault(error: Diagnostic) -> tuple[Span, ...]:
     """Return the place of *error*. Two rows that may be one unit's are both in doubt, so a refusal has both."""
     if error.span is None:
         return ()
-    return (error.span, *error.related) if is_refusal(error) else (error.span,)
+    return (*error.related, error.span) if is_refusal(error) else (error.span,)
 
 
 def _spans_of(cell: Cell) -> list[Span]:
@@ -98,7 +98,9 @@ def bad_cell(cell: Cell, error: Diagnostic, unit: str) -> BadCell:
     """Return the cell that an *error* is about, as one that costs *unit* its score."""
     row = cell.row - (cell.origin.header_row or 0)  # the first one under the header is 1
     # Where units head the columns of a frame, a name has the same span as the value below it.
-    is_about_unit_name = error.span == cell.unit_span and cell.unit_span != cell.value_span
+    is_about_unit_name = cell.unit_span != cell.value_span and cell.unit_span in _spans_at_fault(
+        error
+    )
     if is_about_unit_name:
         return BadCell(row, UNIT, cell.unit, error, unit or None)
     # In a list of tasks, one *cell* stands for a row of several counts, so there is no value to show.
