@@ -19,7 +19,7 @@ from covenant_rules.records.record import read, serialize_record
 
 pytestmark = pytest.mark.slow
 
-LIVE = ["=1+1", "+1+1", "-1+1", "@SUM(A1:A9)", "\t=1+1", "\r=1+1", "=cmd|' /C calc'!A0", "=HYPERLINK(A1)", "＝1+1"]
+LIVE = ["=1+1", "+1+1", "-1+1", "@SUM(A1:A9)", "\t=1+1", "\r=1+1", "=cmd|' /C calc'!A0", "=HYPERLINK(A1)", "＝1+2"]
 STARTERS = tuple("=+-@\t\r\n＝＋－＠")
 
 

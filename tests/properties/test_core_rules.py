@@ -86,8 +86,13 @@ def test_a_core_rule_follows_its_formula_at_every_edge(name):
         for figures in reports:
             evidence = figures[inputs[0]] if len(inputs) == 1 else figures
             expected = RULES[name.partition("@")[0]](evidence, as_fractions(settings), Fraction(POINTS))
-            result = cr.evaluate(bloc, {f"own_{key}": value for key, value in figures.items()})
+            result = cr.evaluate(bloc, {f"own_{key}": typed(value, measures[key]) for key, value in figures.items()})
             assert result.card.unrounded.exact == expected, (settings, figures)
+
+
+def typed(value, measure):
+    """Return a figure as it must be reported: a per cent under 1 needs its sign."""
+    return f"{float(value)}%" if measure["unit"] == "percent" and 0 < value < 1 else value
 
 
 def combinations(options):
