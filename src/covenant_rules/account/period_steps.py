@@ -97,7 +97,7 @@ def _points_around_step(
     rows = shared_rows(evidence.shared_covenant, evidence.participation.stated)
     formulas = _formulas_around_step(covenant, rows, key, kind)
     values = evaluate_with_generated_code(formulas, evidence).values()
-    points = {}
+    points: dict[str | None, tuple[Fraction, Fraction]] = {}
     # Where one period is scored alone, the others have no weight and no formula.
     scored = [period.id for period in covenant.periods if period.weight]
     for period, before, after in zip(scored, values[::2], values[1::2], strict=True):

@@ -4,10 +4,14 @@ from __future__ import annotations
 
 from collections.abc import Mapping
 from fractions import Fraction
+from typing import TYPE_CHECKING
 
 from attrs import field, frozen
 
 from covenant_rules.text.frozen import FrozenDict
+
+if TYPE_CHECKING:
+    from covenant_rules.compiled.covenant import Content, Covenant
 
 
 @frozen
@@ -24,3 +28,8 @@ class Averaging:
 
 
 PLAIN_MEAN = Averaging()
+
+
+def averaging_of(parent: Content | Covenant) -> Averaging:
+    """Return how the mean of a content or of the total treats its parts."""
+    return parent._averaging  # noqa: SLF001  (the classes are public, this is not)
