@@ -87,7 +87,7 @@ def test_the_account_of_one_month_names_only_its_own_leave():
 def test_the_months_before_a_newcomer_are_named():
     account = ledger({11: 60, 12: 60}, active=m.Dates(date(2026, 11, 1)))
 
-    assert "Not there yet or any more, and not assessed: January – October." in lines(account)
+    assert "Outside the time of service, and not assessed: January – October." in lines(account)
 
 
 @pytest.mark.parametrize(
@@ -95,7 +95,7 @@ def test_the_months_before_a_newcomer_are_named():
     [
         (m.Limits(floor=50), {"t5": 44}, "+0.5", "May: from 44 to 50. Mean of the differences: (0 × 11 + 6) / 12 = 0.5."),
         (m.Limits(ceiling=64), {"t1": 70}, "−0.5", "January: from 70 to 64. Mean of the differences: (6 + 0 × 11) / 12 = 0.5."),
-        (m.Limits(ceiling=55), {}, "−5", "In each period: from 60 to 55."),
+        (m.Limits(ceiling=55), {}, "−5", "In each assessed period: from 60 to 55."),
     ],
 )  # fmt: skip
 def test_a_floor_or_ceiling_names_its_months(limits, marks, amount, working):
