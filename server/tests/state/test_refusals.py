@@ -221,3 +221,66 @@ def test_refused_figures_are_mended_one_by_one_and_no_new_one_is_taken(bloc):
     bloc.enter("@appraiser").fill("xa-b", {"rate": "80"}, "theo sổ")
     head.approve(*UNITS)
     assert "Xã B 90,00" in head.publish().text
+
+
+def recorded_values(unit):
+    """Return the figures of a unit in the last publication's record, by stage."""
+    bloc = cr.verify(bytes(Publication.objects.last().record)).standings.bloc
+    return {report.stage: dict(report.values) for report in bloc.reports if report.unit == unit}
+
+
+def test_a_units_other_figures_stay_when_the_appraiser_corrects_its_refused_one(bloc):
+    head = bloc.enter("@head")
+    Figure.objects.filter(measure="rate", unit="xa-c").update(value="0.7")
+    clear_caches()
+
+    bloc.enter("@appraiser").fill("xa-c", {"rate": "70"}, "theo sổ")
+
+    assert "10 – 60" in head.get().text  # 10 for the trees, no plan, and up to 50 for the rate
+    head.approve(*UNITS)
+    assert "Xã C 45,00" in head.publish().text
+    assert recorded_values("xa-c") == {
+        "self": {"trees": 800, "plan": False},
+        "final": {"rate": 70, "trees": 800, "plan": False},
+    }
+
+
+def year_with_a_gap(folder):
+    edit(
+        folder / "covenant.yaml",
+        '"< 1000": 10, ">= 1000": 40}}, from: {value: trees',
+        '"70 .. 89": 20, ">= 90": 40, otherwise: 0}}, from: {value: rate',
+    )
+    return Bloc.from_folder(folder)
+
+
+@pytest.mark.parametrize("writer", ["xa-a", "@appraiser"])
+def test_a_figure_in_a_narrow_gap_is_saved_and_waits_for_the_head(database, folder, writer):
+    bloc = year_with_a_gap(folder)
+    head = bloc.enter("@head")
+
+    page = bloc.enter(writer).fill("xa-a", {"rate": "89,5"}, "theo sổ")
+
+    assert Figure.objects.last().value == "89.5"
+    for text in (page.text, head.get().text):
+        assert "89,5 của “Xã A” rơi vào khoảng hở" in text
+        assert "Trưởng khối nới mức" in text
+        assert "phiên bản này không nhận" not in text
+    head.approve(*UNITS)
+    head.publish()
+    assert not Publication.objects.exists()
+    mend_covenant(head, "70 .. 89", "70 ..< 90")
+    head.approve(*UNITS)
+    assert "Xã A 74,75" in head.publish().text  # half of 89.5, and 20 + 10
+
+
+def test_a_figure_in_a_gap_that_the_appraiser_replaces_stays_in_the_record(database, folder):
+    bloc = year_with_a_gap(folder)
+    head = bloc.enter("@head")
+    bloc.enter("xa-a").fill("xa-a", {"rate": "89,5"}, "theo sổ")
+
+    bloc.enter("@appraiser").fill("xa-a", {"rate": "88"}, "đếm lại")
+
+    head.approve(*UNITS)
+    assert "Xã A 74,00" in head.publish().text
+    assert [values["rate"] for values in recorded_values("xa-a").values()] == [89.5, 88]

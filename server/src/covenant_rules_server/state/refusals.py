@@ -15,7 +15,7 @@ from covenant_rules_server.models import Publication, Round
 from covenant_rules_server.state import results
 from covenant_rules_server.state.caching import MAX_YEARS, cached
 from covenant_rules_server.state.publications import publication_in_force
-from covenant_rules_server.state.reports import stored_reading
+from covenant_rules_server.state.reports import IN_NARROW_GAP, stored_reading
 from covenant_rules_server.state.snapshots import Snapshot
 from covenant_rules_server.state.sources import failures
 from covenant_rules_server.wording import spoken
@@ -72,11 +72,14 @@ def withholds_points(snapshot: Snapshot, unit: str) -> bool:
 
 
 def form_notices(snapshot: Snapshot, unit: str) -> list[str]:
-    """Return what to mend on the form of a unit."""
+    """Return what to mend on the form of a unit, or in the covenant for its sake."""
     rules = snapshot.rules
     notice = _("Phiếu của {} có số liệu mà phiên bản này không nhận. Hãy sửa; nếu phiếu đã khóa thì trả lại trước.")
-    reasons = explain(refusals_of_form(snapshot, unit), names=rules.names).splitlines()
-    return [f"{notice.format(spoken(rules.titles[unit]))} {reason}" for reason in reasons]
+    refusals = refusals_of_form(snapshot, unit)
+    gaps = [refusal for refusal in refusals if refusal.code == IN_NARROW_GAP]  # for these, the form stays as it is
+    reasons = explain((refusal for refusal in refusals if refusal not in gaps), names=rules.names).splitlines()
+    notices = [f"{notice.format(spoken(rules.titles[unit]))} {reason}" for reason in reasons]
+    return [*notices, *explain(gaps, names=rules.names).splitlines()]
 
 
 def what_to_mend(snapshot: Snapshot) -> list[str]:
