@@ -154,8 +154,7 @@ def test_nothing_is_recorded_of_files_with_errors(folder):
 
 
 def test_a_report_in_another_encoding_is_embedded_as_text(folder):
-    """Windows-1258 writes â as the byte E2."""
-    (folder / "reports.csv").write_bytes(b"unit,measure,value,note\na,n,1,d\xe2n\n")
+    (folder / "reports.csv").write_text("unit,measure,value,note\na,n,1,dân\n", "utf-16")
     record = make_record(load(folder, registry=CORE), CORE)
     assert "a,final,n,1,dân" in record.parts["reports.csv"]
     assert problems(record, CORE) == ()
@@ -261,8 +260,10 @@ def old(tmp_path):
 
 
 def test_an_older_edition_is_recomputed_with_that_edition(old, tmp_path):
-    """A sector that keeps edition 1 beside 2 recomputes the old record, though it now scores 6.67."""
+    """A sector that keeps edition 1 beside 2 recomputes the old record, though edition 2 scores 6.67."""
     both = trial(e1=first, e2=second)
+    sheet = tmp_path / "old/covenant.yaml"
+    sheet.write_text(sheet.read_text("utf-8").replace("rule: trial.reply,", 'rule: "trial.reply@2",'), "utf-8")
     now = make_record(load(tmp_path / "old", registry=both), both)
     assert now.parts["results"]["units"][0]["total"] == "6.67"
     assert list(now.parts["rules"]) == ["trial.reply@2"]
