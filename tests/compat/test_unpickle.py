@@ -89,6 +89,11 @@ def test_every_released_pickle_opens(file, unpickle, tmp_path):
     assert (tmp_path / "out/values.yaml").stat().st_size
 
 
+def test_a_per_cent_under_one_gets_no_sign_that_would_settle_it(unpickle, tmp_path):
+    assert unpickle(lzma.decompress((RELEASED / "cd5652c/pickles/year.pickle.xz").read_bytes())) == 0
+    assert "an,final,files,0.9,\n" in (tmp_path / "out/bloc-1/reports.csv").read_text("utf-8")
+
+
 @pytest.mark.parametrize("protocol", range(pickle.HIGHEST_PROTOCOL + 1))
 def test_a_programs_own_containers_keep_their_items(protocol, values_of):
     values = values_of(pickle.dumps([OrderedDict(an=Fraction(1, 3)), deque(["hoa"])], protocol))
