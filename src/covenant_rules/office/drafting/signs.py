@@ -136,6 +136,7 @@ def question_possible_caps(root: Item, questions: list[Question]) -> None:
             below = row.children[0] if row.children else following
             if (
                 row.effect
+                and not row.points
                 and below
                 and below.effect == row.effect
                 and _label_kind(below) != _label_kind(row)
