@@ -497,10 +497,10 @@ class _Settler:
         covered = {k: value for k, value in then.items() if row in rows_over(self.covenant, k)}
         return _without(self.entries, changes) | covered
 
-    def _rank(self, key: str) -> float:
+    def _rank(self, key: str) -> int | Fraction:
         """Return the age of an entry. Points that a meeting entered again come after all else of that step."""
         renewal = self.history.renewals.get(key)
-        return self.ages[key] if renewal is None else max(self.ages[key], renewal + 0.5)
+        return self.ages[key] if renewal is None else max(self.ages[key], renewal + Fraction(1, 2))
 
     def _periods_of(self, key: str) -> Periods:
         """Return the periods that count for the unit, and in which the entry *key* can hold."""
