@@ -120,6 +120,7 @@ def test_no_module_asks_what_time_it_is():
         and isinstance(node.value, ast.Name)
         and node.value.id in ("date", "datetime", "time")
         and not isinstance(node.ctx, ast.Store)
+        and ast.unparse(node) != "datetime.time"  # the class of times of day, which reads no clock
     ]
     assert asked == []
 

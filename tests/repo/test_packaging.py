@@ -62,12 +62,8 @@ def test_a_named_example_says_once_how_to_install_each_sector(without_sectors, c
 
     errors = " ".join(capsys.readouterr().err.split())
     assert sorted(re.findall(r"sector `(\w+)`", errors)) == ["courts", "military", "oversight", "police"]
-    assert sorted(re.findall(r"plugins[/\\]covenant-rules-(\w+)", errors)) == [
-        "courts",
-        "military",
-        "oversight",
-        "police",
-    ]
+    advised = re.findall(r"plugins/requirements.txt` in the source folder installs `(\w+)`", errors)
+    assert sorted(advised) == ["courts", "military", "oversight", "police"]
 
 
 def test_nothing_installs_by_an_unpublished_name():

@@ -59,6 +59,8 @@ def test_the_reading_typed_back_gives_the_same_rule(covenant, language, data):
 @given(drawn.targets(), LANGUAGES, st.integers(0, 200), st.lists(st.integers(0, 400), min_size=3, max_size=3))
 def test_the_sentence_of_a_target_typed_back_gives_the_same_rule(covenant, language, target, results):
     retyped = cr.apply_wording(covenant, "1", reading(covenant, language))
+    if covenant["measures"]["m"]["unit"] == "percent":  # without its sign, 152 may be an amount
+        target = f"{target}%"
 
     assert retyped["measures"] == covenant["measures"]
     assert points(retyped, results, target) == points(covenant, results, target)

@@ -160,7 +160,8 @@ def answers_to(measure):
         return st.integers(0, 9)
     if measure["unit"] == "points":
         return st.sampled_from([0, 1.25, 3])
-    figures = [0, 0.5, 12, 49.99, 50, 56, 77.5, 80, 81.3, 95.5, 100]
+    half = "0.5%" if measure["unit"] == "percent" else 0.5  # without its sign it may be 50 %
+    figures = [0, half, 12, 49.99, 50, 56, 77.5, 80, 81.3, 95.5, 100]
     return st.sampled_from(figures + [1000, 2500, 2501] * (measure["unit"] == "number"))
 
 
