@@ -223,6 +223,21 @@ def test_a_ceiling_below_one_per_cent_and_a_threshold_as_penalty_are_scored():
     assert result_of(cr.load(**faults(5, FULL, threshold))) == [98]
 
 
+def test_a_ballot_that_more_pass_than_there_are_places_is_refused_only_if_its_order_differs():
+    assert result_of(cr.load(**voted(ONE, a=8, b=6))) == ["a"]
+    assert result_of(cr.load(**voted(ONE, a=7, b=7))) == ["a"]
+    with pytest.raises(cr.SpecError, match="E209"):
+        result_of(cr.load(**voted(ONE, a=6, b=8)))
+
+
+def test_a_ballot_on_a_person_says_nothing_about_the_awards_of_units():
+    people = [{"person": "lan", "title": "Lan", "unit": "c", "leader": False}]
+    counted = {"vote": {"present": 9, "votes": {"lan": 9}}}
+    parts = flag(quota=ONE, sections={"ballots": [VOTE]}, people=people, ballots=counted)
+
+    assert result_of(cr.load(**parts)) == ["a"]
+
+
 def test_a_frame_withholds_only_the_row_in_a_narrow_gap():
     bloc = cr.load(rate(89, "banded", table={">= 90": 100, "70 .. 89": 70, "otherwise": 0})["path"])
     scores = cr.score(bloc, {"unit": ["a", "b", "c"], "x": [89.0, 89.5, 90.0]})
