@@ -100,6 +100,13 @@ def test_a_correction_under_another_spelling_is_named(name, expected):
     assert codes(problems) == expected
 
 
+def test_a_late_unit_whose_name_has_other_accents_is_scored():
+    table = "unit,stage,on_time\nTân Thạnh,self,100\nTân Thành,appraised,50"
+    bloc = cr.load(RATES | {"corrects": {"appraised": "self"}}, reports=table.encode())
+
+    assert [(result.unit, result.total) for result in cr.score(bloc)] == [("Tân Thạnh", 60), ("Tân Thành", 30)]
+
+
 def test_a_unit_without_a_row_is_named_only_where_all_reports_are_seen():
     units = {"covenant": "own", "units": [{"unit": name, "title": name} for name in "ab"]}
     table = b"unit,late\na,3"

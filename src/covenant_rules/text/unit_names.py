@@ -8,6 +8,7 @@ post in the bloc, such as `(Trưởng khối)` for its head.
 from __future__ import annotations
 
 import re
+import unicodedata
 from collections.abc import Mapping
 from functools import cached_property
 
@@ -105,6 +106,26 @@ def loose_names(name: str) -> list[str]:
     # Any further kind of place, such as "tinh" (province), begins a place that it lies in.
     shorter = [bare[: kind.start()] for kind in re.finditer(rf" ({kinds})\b", bare)]
     return [bare, *shorter]
+
+
+def have_other_accents(name: str, other: str) -> bool:
+    """Say whether some word has accents in each name that it lacks in the other. Leaving accents out does not count.
+
+    >>> have_other_accents("Xã Tân Thạnh", "Tân Thành"), have_other_accents("An Bình", "An Binh")
+    (True, False)
+    """
+    accents, other_accents = _accents_by_word(name), _accents_by_word(other)
+    return any(
+        accents[word] - other_accents[word] and other_accents[word] - accents[word]
+        for word in accents.keys() & other_accents.keys()
+    )
+
+
+def _accents_by_word(name: str) -> dict[str, set[str]]:
+    return {
+        id_of(word): set(filter(unicodedata.combining, unicodedata.normalize("NFD", word)))
+        for word in name.split()
+    }
 
 
 def _bare_place(name: str) -> str:
