@@ -150,10 +150,20 @@ def test_all_units_that_moved_are_refused(size):
 
 @at_each_size
 def test_codes_that_recur_in_a_sparse_list_stay_two_units_and_numbers(size):
-    table = {"unit": [1, 1], "bloc": [7, 8], "measure": ["rate", "late"], "value": [50, 1]}
+    table = {"unit": [1, 1, 2], "bloc": [7, 8, 8], "measure": ["rate", "late", TARGET], "value": [50, 1, 200]}
     with replaced(size):
         scores = cr.score(covenant(periods=False), table)
-    assert scores.table.select("unit", "bloc", "total").rows() == [(1, 7, 20 + 30), (1, 8, 30 - 2)]
+    assert scores.table.select("unit", "bloc", "total").rows() == [(1, 7, 20 + 30), (1, 8, 30 - 2), (2, 8, 30)]
+
+
+@at_each_size
+@pytest.mark.parametrize("stray", ["late", "not_applicable:b"])
+def test_the_only_name_of_a_table_is_not_split_between_two_blocs(size, stray):
+    table = {"unit": ["An", "An"], "bloc": ["x", "y"], "measure": ["rate", stray], "value": [50, 1]}
+    with replaced(size):
+        scores = cr.score(covenant(periods=False), table)
+    assert scores.table["status"].to_list() == ["refused", "refused"]
+    assert [cell.found.code for cell in scores.bad] == ["E641"]
 
 
 @at_each_size

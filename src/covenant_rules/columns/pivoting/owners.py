@@ -19,10 +19,12 @@ from attrs import frozen
 from covenant_rules.columns.exact.arrays import Ints, Mask
 from covenant_rules.columns.reading.sources import ROW, as_text
 from covenant_rules.columns.reading.spellings import (
+    NAMESAKE,
     NO_BLOC_NUMBER,
     bloc_numbers,
     is_repeated_hash,
     one_spelling,
+    with_namesakes,
 )
 from covenant_rules.files.reports.consistency import TWO_BLOCS
 from covenant_rules.files.tabular.cells import BLOC, UNIT
@@ -140,13 +142,8 @@ def _with_units(rows: pl.DataFrame, *, are_registered: bool) -> pl.DataFrame:
     """Return *rows*, which all name a bloc, with their `unit`. A further bloc at one stage makes a namesake."""
     if are_registered:
         return rows.with_columns(unit=pl.col("label").first().over("name"))
-    bloc = pl.col(BLOC)
-    return (
-        rows.with_columns(is_further=bloc != bloc.first().over("name", "stage"))
-        .with_columns(namesake=pl.when(pl.col("is_further").any().over("name", BLOC)).then(bloc))
-        .with_columns(unit=pl.col("label").first().over("name", "namesake"))
-        .drop("is_further", "namesake")
-    )
+    rows = with_namesakes(rows, name="name", stage="stage")
+    return rows.with_columns(unit=pl.col("label").first().over("name", NAMESAKE)).drop(NAMESAKE)
 
 
 def _claims(without_bloc: pl.DataFrame, with_bloc: pl.DataFrame) -> pl.DataFrame:
@@ -192,10 +189,10 @@ def moved_units(owners: Owners, key_of: Ints, is_counted: Mask) -> Iterator[tupl
     if halves.is_empty():
         return
     is_other = is_compared & ~np.isin(owners.unit_of, halves[UNIT].to_numpy())
-    # The halves of each name count as one unit. One name alone has nothing to be compared with.
+    # The halves of each name count as one unit.
     unit_count = np.count_nonzero(np.bincount(owners.unit_of[is_other])) + halves["name"].n_unique()
     givers = np.bincount(np.append(key_of[is_other], halves["key"].to_numpy()))
-    is_given_by_all = givers >= max(int(unit_count), 2)
+    is_given_by_all = givers >= unit_count
     halves = halves.with_columns(is_usual=is_given_by_all[halves["key"].to_numpy()])
     firsts = halves.filter(pl.col("is_usual").any().over("name"), pl.col(UNIT).is_first_distinct())
     pairs = firsts.select(pl.col("position").first().over("name").alias("first"), "position")

@@ -6,7 +6,7 @@ import polars as pl
 
 from covenant_rules.columns.reading.periods import PERIOD_ID
 from covenant_rules.columns.reading.sources import ROW, as_text
-from covenant_rules.columns.reading.spellings import one_spelling
+from covenant_rules.columns.reading.spellings import NAMESAKE, one_spelling, with_namesakes
 from covenant_rules.files.tabular.cells import BLOC, MEASURE, UNIT
 
 
@@ -24,16 +24,14 @@ def with_rows_for_absent_units(
     if labels.select((stage < stage_count).all()).collect().item():
         return rows
     firsts = labels.unique([stage_column, UNIT, BLOC], keep="first", maintain_order=True).collect()
-    firsts = firsts.with_columns(one_spelling(firsts[UNIT]), one_spelling(firsts[BLOC]))
-    # Two blocs at one stage make namesakes, each of which needs its own row.
-    has_bloc = pl.col(BLOC) != ""
-    bloc_count = pl.col(BLOC).filter(has_bloc).n_unique().over(UNIT, stage_column)
-    firsts = firsts.with_columns(is_namesake=bloc_count > 1)
-    is_namesake = pl.col("is_namesake").any().over(UNIT)
-    firsts = firsts.filter((pl.col(UNIT) != "") & (has_bloc | ~is_namesake))
-    firsts = firsts.with_columns(pl.when(is_namesake).then(BLOC).alias("namesake"))
-    is_absent = (stage >= stage_count).all().over(UNIT, "namesake")
-    absent = firsts.filter(is_absent).unique([UNIT, "namesake"], keep="first")[ROW]
+    blocs = one_spelling(firsts[BLOC]).replace("", None)
+    firsts = firsts.with_columns(one_spelling(firsts[UNIT]), blocs)
+    # Each namesake needs its own row, and a row without a bloc stands for none of them.
+    firsts = with_namesakes(firsts, name=UNIT, stage=stage_column)
+    has_namesakes = pl.col(NAMESAKE).is_not_null().any().over(UNIT)
+    firsts = firsts.filter((pl.col(UNIT) != "") & (pl.col(BLOC).is_not_null() | ~has_namesakes))
+    is_absent = (stage >= stage_count).all().over(UNIT, NAMESAKE)
+    absent = firsts.filter(is_absent).unique([UNIT, NAMESAKE], keep="first")[ROW]
     if absent.is_empty():
         return rows
     stays = ~pl.col(ROW).is_in(absent.implode())

@@ -16,11 +16,13 @@ import polars as pl
 from covenant_rules.columns.exact.arrays import Ints, Mask
 from covenant_rules.columns.reading.usual_names import skeletons
 from covenant_rules.columns.threads import Threads
+from covenant_rules.files.tabular.cells import BLOC
 from covenant_rules.text.names import name_key
 
 SLICE = 2**15  # names that are joined into one text, which stays in the cache of the processor
 END = "\0"
 NO_BLOC_NUMBER = 0
+NAMESAKE = "namesake"
 _READ_AS = {
     "đð": "d",
     "\u2010\u2013\u2014\u2212\uf02d": "-",
@@ -78,6 +80,17 @@ def _has_own_key_for_each_name(names: pl.Series, keys: pl.Series) -> bool:
     if (keys == "").any():
         return False
     return not is_repeated_hash(keys.hash()).any() or keys.n_unique() == names.n_unique()
+
+
+def with_namesakes(rows: pl.DataFrame, *, name: str, stage: str) -> pl.DataFrame:
+    """Return *rows* with `NAMESAKE`, which is their bloc if that is a further bloc of their *name* at some *stage*.
+
+    The rows of one name with the same `NAMESAKE` are one unit.
+    """
+    bloc = pl.col(BLOC)
+    rows = rows.with_columns(is_further=bloc != bloc.drop_nulls().first().over(name, stage))
+    namesake = pl.when(pl.col("is_further").any().over(name, BLOC)).then(bloc)
+    return rows.with_columns(namesake.alias(NAMESAKE)).drop("is_further")
 
 
 def may_repeat(names: pl.Series, blocs: Ints, *, are_usual: bool) -> Mask:
