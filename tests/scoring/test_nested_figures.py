@@ -41,6 +41,21 @@ def test_a_rate_beyond_its_limit_inside_another_figure_is_capped_or_refused(sour
         score(covenant(against("500%", source), measures=measures(capped=False)), {"a": FIGURES})
 
 
+@pytest.mark.parametrize("is_named", [True, False])
+@pytest.mark.parametrize("method", ["mean", "median", "least", "greatest"])
+def test_a_part_of_nothing_inside_another_figure_is_capped_or_refused(method, is_named):
+    def load(*, capped):
+        declared = measures(capped=capped)
+        rate = "rate" if is_named else declared.pop("rate")["from"]
+        terms = covenant(criterion(source={method: [rate, "other"]}), measures=declared)
+        return cr.load(terms, reports=[{"unit": "a", "done": 3, "due": 0, "other": 40}])
+
+    assert [warning.code for warning in load(capped=True).warnings].count("W651") == 1
+    with pytest.raises(cr.SpecError) as refused:
+        load(capped=False)
+    assert [problem.code for problem in refused.value.diagnostics].count("E651") == 1
+
+
 def test_a_cap_does_not_narrow_the_targets_of_a_figure_that_a_rule_computes():
     by_rule = {
         "title": "Mức",
