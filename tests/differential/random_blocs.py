@@ -244,6 +244,8 @@ class Writer:
             unit |= {"ranked": False, "because": "special"}
         if dice.uses("dates", 0.5) or dice.uses("periods", 0.2):
             unit["active"] = dice.of({"from": "2026-05-01"}, {"from": "2026-08-01"}, {"to": "2026-04-30"})
+        if any("valid" not in period for period in self.covenant.get("periods", [])):
+            unit.pop("active", None)  # nothing would say in which periods the unit existed
         if dice.uses("blocs"):
             unit["bloc"] = dice.of("north", "south")
         if dice.uses("mergers", 0.5):

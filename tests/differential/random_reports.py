@@ -108,7 +108,7 @@ class Reporter:
         cells, tasks, late = [], [], {}
         for unit in self.units:
             own = unit["unit"]
-            cells += self.figures(unit, gap_share)
+            cells += within_wholes(list(self.figures(unit, gap_share)))
             cells += [(own, *decision) for decision in self.decisions(self.sheets[own])]
             late |= {(own, name + suffix): str(self.value(name)) for name in self.asked for suffix in self.suffixes}
             if "tasks" in self.covenant:
@@ -120,6 +120,20 @@ class Reporter:
         if stage == "self":
             rows += list(self.corrections(rows))
         return Reports(without_collisions(rows, self.sheets, self.units), tasks, late)
+
+
+def within_wholes(cells):
+    """Return *cells* such that no part of a ready indicator exceeds its whole: the two change places."""
+    values = {(unit, name): value for unit, name, value in cells}
+    wholes = dict(READY.values())
+    for unit, key, _ in cells:
+        name = key.partition("@")[0]
+        if name not in wholes:
+            continue
+        part, whole = (unit, key), (unit, key.replace(name, wholes[name]))
+        if whole in values:
+            values[part], values[whole] = sorted((values[part], values[whole]))
+    return [(unit, name, values[unit, name]) for unit, name, _ in cells]
 
 
 def after_a_meeting(reports, units, seed):

@@ -22,6 +22,21 @@ def is_sum(node):
     return node.get("combine", "sum") == "sum"
 
 
+def share_factor(criterion, content):
+    """Return what brings a criterion to the points of its mean, where those of the criteria do not average to these."""
+    parts = [(earned(Fraction(one["points"])), weight(one)) for one in content["criteria"] if Fraction(one["points"])]
+    own, whole = Fraction(criterion["points"]), Fraction(content["points"])
+    if content.get("combine") != "mean" or not own or combined("mean", parts)[0] == whole:
+        return 1
+    return whole / own
+
+
+def mean_beside(parts, leftovers):
+    """Return the mean of *parts*, plus what *leftovers* without standard points give by their share of all weights."""
+    beside_zeros = leftovers + [(earned(ZERO), part_weight) for _, part_weight in parts]
+    return tuple(map(add, combined("mean", parts), combined("mean", beside_zeros)))
+
+
 class Scorecard:
     """`got` has the points, bonus and penalty of each part by its id, where "" is the whole covenant.
 
@@ -131,7 +146,17 @@ class Scorecard:
             lines = [line for criterion in node.get("criteria", [node]) for line in criterion["lines"]]
             self.is_division_unknown |= any(effect(line) != "award" for line in lines)
             return earned(points)
-        return moved_to(points, by_figures)
+        return by_figures if self.only_confirms(node, by_figures) else moved_to(points, by_figures)
+
+    def only_confirms(self, node, by_figures):
+        """Whether agreed points repeat what a part shows, where they would hide the amounts that break ties."""
+        report, how = self.report, self.sheet["rounding"]
+        agreed = report.values.get((report.unit, f"agreed:{node['id']}{report.suffix}"), "no")
+        breakers = self.sheet["ranking"].get("tie_breakers", [])
+        by_amounts = any(kind in breaker for breaker in breakers for kind in ("bonus", "penalty"))
+        is_cut = any(caps_of(part).keys() & {"floor", "ceiling"} for part in (node, *node.get("criteria", [])))
+        shown = by_figures[3], rounded(by_figures[3], how["decimals"], how["mode"])
+        return by_amounts and is_cut and agreed != "no" and Fraction(agreed) in shown
 
     def stands_alone(self, node):
         """Whether a part has no points inside it, and the unit has none of its figures but those of vetoes."""
@@ -173,12 +198,23 @@ class Scorecard:
         return standards
 
     def content(self, content):
-        parts = self.scored_parts(content["criteria"], "criterion")
         standards = self.standards(content["criteria"])
         remaining, made_up = self.standards_in_the_whole(content)
         if made_up and caps_of(content).get("floor", ZERO) > remaining:
             content = content | {"limits": content["limits"] | {"floor": remaining}}
+        if content.get("combine") == "mean":
+            return self.limited(self.mean_of_criteria(content), content)
+        parts = self.scored_parts(content["criteria"], "criterion")
         return self.rescaled(content, parts, standards["kept"], standards["rescale"])
+
+    def mean_of_criteria(self, content):
+        parts, leftovers = [], []
+        for criterion in content["criteria"]:
+            factor = share_factor(criterion, content)
+            for numbers, part_weight in self.scored_parts([criterion], "criterion"):
+                scaled = tuple(factor * number for number in numbers)
+                (parts if Fraction(criterion["points"]) else leftovers).append((scaled, part_weight))
+        return mean_beside(parts, leftovers)
 
     def standards_in_the_whole(self, content):
         """Return the standard points that remain of a content, and those that the other contents make up for."""
@@ -206,14 +242,17 @@ class Scorecard:
         parts, leftovers = [], []
         for content in contents:
             scored = self.scored_parts([content], "content")
-            if not self.is_made_up_for(content):
+            if not content["criteria"]:  # it has only figures for information
+                continue
+            if not Fraction(content["points"]):
+                leftovers += scored
+            elif not self.is_made_up_for(content):
                 parts += scored
             elif any(self.exemption(criterion) not in LEFT_OUT for criterion in content["criteria"]):
                 leftovers += scored
         if self.sheet["combine"] == "best_of":
             return combined("best_of", parts + leftovers)
-        beside_zeros = leftovers + [(earned(ZERO), part_weight) for _, part_weight in parts]
-        return tuple(map(add, combined("mean", parts), combined("mean", beside_zeros)))
+        return mean_beside(parts, leftovers)
 
     def rescaled(self, node, parts, kept, made_up):
         """Combine and cap *parts*. In a sum, their *kept* standard points make up for *made_up* others."""
@@ -229,7 +268,8 @@ class Scorecard:
         if at == "total" or (at, stage) == ("content", "criterion"):
             return standard
         if stage == "content":
-            parts = [(Fraction(one["points"]), self.full(one), one.get("weight", 1)) for one in node["criteria"]]
+            factors = [(one, share_factor(one, node)) for one in node["criteria"] if Fraction(one["points"])]
+            parts = [(by * Fraction(one["points"]), by * self.full(one), weight(one)) for one, by in factors]
         else:
             parts = [self.full_line(line, standard) for line in node["lines"] if effect(line) == "award"]
         exact, as_earned = both_combined(parts, node.get("combine", "sum"))
@@ -267,8 +307,11 @@ class Uncut(Scorecard):
         return limited(numbers, {"limits": {key: cap for key, cap in caps_of(node).items() if key not in dropped}})
 
     def entered(self, node, stage):
-        """Entered points hold only what the caps inside them have left."""
-        return Scorecard(self.figures).entered(node, stage)
+        """Entered points hold only what the caps inside them have left, unless they only confirm it."""
+        cut = Scorecard(self.figures)
+        if cut.only_confirms(node, cut.by_figures(node, stage)):
+            return self.by_figures(node, stage)
+        return cut.entered(node, stage)
 
 
 class Flawless(Scorecard):

@@ -48,7 +48,7 @@ class Unit:
         contents = self.sheet["contents"]
         if name:
             return next(Fraction(node["points"]) for node in contents + criteria_of(self.sheet) if node["id"] == name)
-        parts = [(earned(Fraction(content["points"])), weight(content)) for content in contents]
+        parts = [(earned(Fraction(one["points"])), weight(one)) for one in contents if Fraction(one["points"])]
         return combined(self.sheet.get("combine", "sum"), parts)[0]
 
     def content_around(self, name):

@@ -9,6 +9,7 @@ from statistics import mean, median
 from attrs import evolve
 from tests.properties.link_draws import award, periods_of
 from tests.properties.longhand import copy_of
+from tests.properties.short_forms import restate_scale
 from tests.support.years import core
 
 from covenant_rules.compiled.switches import id_at_period
@@ -230,6 +231,7 @@ def add_criteria(drawing, year, values):
         criterion = {"id": name, "title": name, "points": 8, "not_applicable": tape.of(("zero", "full", "drop"))}
         criteria.append(criterion | tape.of(uses) | {"when_invalid": tape.of(drawing.when_missing_options)})
     year.covenant["contents"].append({"id": "uses", "title": "Uses", "points": 8 * len(names), "criteria": criteria})
+    restate_scale(year.covenant)
     return names
 
 

@@ -5,6 +5,7 @@ from __future__ import annotations
 import re
 from collections import Counter
 
+from attrs import evolve
 from tests.differential.independent import score
 from tests.differential.random_blocs import Writer, as_text
 from tests.differential.random_reports import Reporter, after_a_meeting
@@ -96,17 +97,23 @@ def _foreseen_errors(units, reports):
     for unit in units:
         for figures in unit.periods:
             codes.update(code for line, _ in figures.report.lines for code in figures.errors(line))
+            codes.update(figures.contradictions())
     return codes
 
 
 def compare_year(bloc, texts, units, reports):
-    """Return what became of a year, and its differences."""
+    """Return what became of a year, and its differences.
+
+    A year that contradicts itself is still compared as it was read, since its record is replayed so.
+    """
     try:
         reported = load(texts, [reports.rows, reports.tasks]) if reports.tasks else cr.with_frame(bloc, reports.rows)
     except cr.CovenantError as error:
         errors, foreseen = _errors(error), _foreseen_errors(units, reports)
         unforeseen = [f"refused: {message}" for message in errors if message[:4] not in foreseen]
-        return f"years refused with {errors[0][:4]}", unforeseen
+        if unforeseen or error.bloc is None or any(unit.errors for unit in units):
+            return f"years refused with {errors[0][:4]}", unforeseen
+        reported = evolve(error.bloc, refusals=())
     try:
         apart = list(differences(units, cr.score(reported)))
     except cr.CovenantError as error:  # a figure must be refused as it is read, while its unit can be named

@@ -61,6 +61,13 @@ def add_copy(drawing, year):
         content = year.covenant["contents"][-1 if "like" in criterion else 0]
         content["criteria"].append(criterion)
         content["points"] = standard_points(content["criteria"], content.get("combine", "sum"))
+    restate_scale(year.covenant)
+
+
+def restate_scale(covenant):
+    """Let a mean of contents say what it comes to, after their points have changed."""
+    if covenant["combine"] == "mean":
+        covenant["scale"] = standard_points(covenant["contents"], "mean")
 
 
 def empty_a_content(drawing, year):

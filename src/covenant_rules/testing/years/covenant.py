@@ -95,6 +95,7 @@ def nodes_of(parent: Document) -> Iterator[Document]:
 
 def standard_points(children: Sequence[Document], combine: str) -> Fraction:
     """Return the standard points of a node that combines *children*."""
+    children = [child for child in children if child["points"]]  # the others are in no divisor
     points = [child["points"] for child in children]
     # A mean counts shares of the parts' standards only where each has a weight, and no bonus or penalty.
     takes_shares = all(
