@@ -95,7 +95,7 @@ def test_the_value_decides_and_not_its_spelling(digits, points):
 
 @pytest.mark.parametrize("decimals", [None, 2])
 def test_a_difference_on_its_target_meets_it(decimals):
-    assert_earns(with_target(0.8, decimals=decimals), [9.35 - 8.55, repr(9.35 - 8.55)], 10)
+    assert_earns(with_target(1.8, decimals=decimals), [10.35 - 8.55, repr(10.35 - 8.55)], 10)
 
 
 QUANTITIES = st.builds(

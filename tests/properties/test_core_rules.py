@@ -13,6 +13,7 @@ import covenant_rules as cr
 pytestmark = pytest.mark.bulk
 
 POINTS = 6
+PENALTY = "if_any"  # the rule that cannot award points
 JUST = Fraction(1, 1000)
 HALF = Fraction(1, 2)
 BETTER = ["higher", "lower"]
@@ -87,7 +88,7 @@ def test_a_core_rule_follows_its_formula_at_every_edge(name):
             evidence = figures[inputs[0]] if len(inputs) == 1 else figures
             expected = RULES[name.partition("@")[0]](evidence, as_fractions(settings), Fraction(POINTS))
             result = cr.evaluate(bloc, {f"own_{key}": typed(value, measures[key]) for key, value in figures.items()})
-            assert result.card.unrounded.exact == expected, (settings, figures)
+            assert result.card.unrounded.exact == (-expected if name == PENALTY else expected), (settings, figures)
 
 
 def typed(value, measure):
@@ -117,14 +118,13 @@ def values_around(edges, measure):
 
 def covenant_with(rule, settings, measures):
     sources = {key: f"own_{key}" for key in measures}
-    criterion = {
-        "id": "1.1",
-        "title": "Rule",
-        "points": POINTS,
-        "rule": f"{rule.id}@{rule.edition}",
-        "with": settings,
-        "from": sources,
-    }
+    name = f"{rule.id}@{rule.edition}"
+    keys = {"with": settings, "from": sources}
+    criterion = {"id": "1.1", "title": "Rule"}
+    if rule.id == f"core.{PENALTY}":
+        criterion |= {"points": 0, "lines": [{"penalty": name, **keys}]}
+    else:
+        criterion |= {"points": POINTS, "rule": name, **keys}
     return covenant_around(
         criterion, {sources[key]: {"title": f"Own {key}", **measure} for key, measure in measures.items()}
     )

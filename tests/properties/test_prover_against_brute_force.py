@@ -280,6 +280,7 @@ def test_a_fault_planted_in_a_drawn_covenant_is_found(seed, kind, at):
     for criterion in planted_criteria(kind, at):
         covenant = deepcopy(year.covenant)
         covenant.pop("limits", None)  # a ceiling would mend the fault
+        covenant.pop("scale", None)  # it lacks the planted points
         covenant["combine"] = "sum"
         for content in covenant["contents"]:
             content.pop("weight", None)

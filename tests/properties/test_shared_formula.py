@@ -11,6 +11,7 @@ from tests.properties.colliding_rows import plain_year, with_colliding_rows
 from tests.properties.effort import never_few
 from tests.properties.written_years import parts_of
 from tests.properties.years_in_points import year_in_points, year_with_shared_figures
+from tests.support.refusals import load_as_read
 from tests.support.shortcuts import shortcuts_at_once
 from tests.support.years import load_without_lints
 
@@ -85,7 +86,10 @@ def plain_year_with_periods(dice):
 
 @pytest.mark.parametrize("seed", range(never_few(300)))
 def test_the_shared_formula_equals_the_units_own_where_points_end_exemptions(seed):
-    """Most criteria are exempt, so that contents are emptied, left out of a mean, or made up for by the others."""
+    """Most criteria are exempt, so that contents are emptied, left out of a mean, or made up for by the others.
+
+    Most such years are refused, but the formula still meets their rows when the year is opened to be mended.
+    """
     dice = Random(seed)
     year = plain_year_with_periods(dice)
     covenant = year.covenant | {"combine": dice.choice(["sum", "mean", "best_of"])}
@@ -104,7 +108,7 @@ def test_the_shared_formula_equals_the_units_own_where_points_end_exemptions(see
         if dice.random() < (0.4 if is_content else 0.1):
             rows.append(row | {"measure": f"agreed:{place}", "value": dice.randint(5, 10)})
 
-    assert_shared_equals_own(lambda: cr.load(covenant, reports=rows))
+    assert_shared_equals_own(lambda: load_as_read(covenant, reports=rows))
 
 
 @pytest.mark.parametrize("seed", range(never_few(300)))

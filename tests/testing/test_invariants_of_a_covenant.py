@@ -39,13 +39,13 @@ def test_a_penalty_without_a_floor_is_shown_by_one_late_file():
     assert "reports {'late': '1'}" in str(failure.value)
 
 
-def test_a_rule_of_awards_that_is_used_as_a_penalty_is_found():
-    upside_down = m.Line(penalty="core.declining", points=5, with_={"each": 1}, from_={"count": "late"})
+def test_a_penalty_that_falls_for_one_more_late_file_is_found():
+    dip = m.Line(penalty="core.banded", with_={"table": {"0": 0, "1": 5, "2": 4, "> 2": 6}}, from_={"value": "late"})
 
     with pytest.raises(
-        AssertionError, match=r"less of `late` is better, but criterion 1\.1 has -5 points for 0 and -4 for 1"
+        AssertionError, match=r"less of `late` is better, but criterion 1\.1 has -5 points for 1 and -4 for 2"
     ):
-        invariants(covenant(upside_down))("better_never_scores_less")
+        invariants(covenant(dip))("better_never_scores_less")
 
 
 @pytest.mark.parametrize(
