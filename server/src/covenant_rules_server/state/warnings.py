@@ -19,6 +19,7 @@ from covenant_rules_server.state.snapshots import Snapshot
 from covenant_rules_server.state.typed_targets import with_targets
 
 OTHER_SCALE = "W655"
+TARGET_IN_OTHER_SCALE = ("E319", "E422")
 RECORDED_FIGURES = "reports.csv"  # the part of a record that holds them
 SCALED_UNITS = ("percent", "money", "number")
 MAX_COMPARED = 100  # units; to compare them, every save makes the next page read their figures again
@@ -116,8 +117,8 @@ def _of_targets(snapshot: Snapshot, unit: str) -> list[cr.Diagnostic]:
         return []
     try:
         registered = with_targets(snapshot.rules, snapshot.answers, {unit: localdate()}, is_draft=True)
-    except cr.CovenantError:  # handing in refuses them, and says why
-        return []
+    except cr.CovenantError as error:  # handing in refuses them, and says why; a slip is told as soon as it is saved
+        return [problem for problem in error.diagnostics if problem.code in TARGET_IN_OTHER_SCALE]
     known = {warning.message("vi") for warning in snapshot.rules.bloc.warnings}
     return _distinct(warning for warning in registered.bloc.warnings if warning.message("vi") not in known)
 
