@@ -52,12 +52,13 @@ def test_a_wrong_figure_stays_in_its_field_and_the_others_are_saved(bloc):
     assert (bloc.total("xa-a"), bloc.progress("xa-a").status) == (65, "draft")
 
 
-def test_a_figure_that_contradicts_a_saved_one_is_named(bloc):
+def test_a_later_figure_counts_and_the_points_that_gave_way_are_named(bloc):
     clerk = bloc.enter("xa-a")
     clerk.fill("xa-a", {"points:1.1": "45"})
     page = clerk.fill("xa-a", {"rate": "10", "trees": "5"})
-    assert ("1 mục chưa lưu được" in page.text, page.text.count("Điểm ghi sẵn") > 1) == (True, True)
-    assert bloc.total("xa-a") == 65
+    assert "Đã lưu 2 mục" in page.text
+    assert "“1.1 Hồ sơ” không được tính" in page.text
+    assert bloc.total("xa-a") == 5 + 10 + 10
 
 
 def test_what_is_right_only_together_is_one_moment(bloc):

@@ -245,7 +245,8 @@ def test_the_settings_of_a_content_follow_its_title_or_the_head_is_told(database
     head.change("setup/criteria/I", {"bonus": "6", "not_applicable": "full", "combine": "best_of"})
     head.change("setup/criteria/II", {"bonus": "3"})
 
-    page = head.change("setup/upload", table_of("I;Văn hóa;40", "1;Y tế;40", "II;Kinh tế;60", "2;Rừng;30", "3;Lúa;30"))
+    page = head.submit("setup/upload", table_of("I;Văn hóa;40", "1;Y tế;40", "II;Kinh tế;60", "2;Rừng;30", "3;Lúa;30"))
+    head.change(page)
 
     culture, economy = draft_of(cluster.year).rules.bloc.covenant.contents
     assert culture.limits.bonus is None

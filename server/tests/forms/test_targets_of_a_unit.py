@@ -195,15 +195,16 @@ def test_no_two_choices_of_a_sector_have_one_label(language):
 
 
 @pytest.mark.parametrize(
-    ("use", "slip", "sound"), [("military.drills", "4", "100"), ("police.clearance", "0,75", "0,75%")]
+    ("use", "slip", "sound", "doubt"),
+    [("military.drills", "4", "100", "có thể là"), ("police.clearance", "0,75", "0,75%", "được hiểu là")],
 )
-def test_a_slip_is_doubted_on_saving(database, use, slip, sound):
+def test_a_slip_is_doubted_on_saving(database, use, slip, sound, doubt):
     head, clerk, _ = year_with_slots()
     set_rule(head)
 
-    assert f"được hiểu là {slip} %" in clerk.fill("a", {"slot:2.1:use": use, "slot:2.1:target": slip}).text
-    assert f"được hiểu là {slip} %" in clerk.fill("a", {"slot:2.2:title": "Một hàng chưa ghi xong"}).text
-    assert "được hiểu là" not in clerk.fill("a", {"slot:2.1:target": sound}).text
+    assert f"{doubt} {slip} %" in clerk.fill("a", {"slot:2.1:use": use, "slot:2.1:target": slip}).text
+    assert f"{doubt} {slip} %" in clerk.fill("a", {"slot:2.2:title": "Một hàng chưa ghi xong"}).text
+    assert doubt not in clerk.fill("a", {"slot:2.1:target": sound}).text
 
 
 def test_a_target_in_force_is_described_and_held_against_its_result(database):

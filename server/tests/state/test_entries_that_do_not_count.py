@@ -79,9 +79,9 @@ def test_a_units_entry_for_the_year_does_not_pass_over_the_appraisers_points_for
     form = Form("points with months")
     form.enter("appraiser", {"points:1.1@t1": "30"}, "t1")
     form.enter("a", {"not_applicable:1.1": "có"})
-    months = [results.scorecard(Snapshot.of(form.sample.rounds[month]), "a") for month in ("t1", "t2")]
+    cards = [results.scorecard(Snapshot.of(form.sample.rounds[period]), "a") for period in ("t1", "")]
 
-    assert [card.criteria["1.1"].points.exact for card in months] == [30, 60]
+    assert [card.criteria["1.1"].points.exact for card in cards] == [30, (30 + 60) / 2]  # February stays exempt
     assert (form.undecided(), form.undecided("t1")) == ((), ())
 
 

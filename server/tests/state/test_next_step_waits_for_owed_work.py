@@ -182,8 +182,9 @@ def test_a_class_that_waits_for_a_fact_leads_to_the_facts(any_database, database
         people["appraiser"].fill(unit, {"rate": "90", "failing": "0"}, "theo sổ")
     people["head"].approve(*UNITS)
     text, url = advice(people["head"])
-    assert text == "Xem lại nhóm và dữ kiện của Tên-Bình"
+    assert text == "Xem lại nhóm và dữ kiện của Tên-Bình: Chờ xếp loại của tổ chức"
     people["head"].submit(url, {"remove": "0"})
+    people["head"].submit(url, {"no-head": ""}, having="confirm")
     finish(list(people.values()), Random(1))
     assert_decided(year)
 
@@ -224,9 +225,13 @@ def with_own_entry(kind, key, value):
         parts["covenant"]["contents"][1]["not_applicable"] = "full"
 
     sample = open_sample(kind, adapt=allow_exemption)
+    add_own_entry(sample, key, value)
+    return sample
+
+
+def add_own_entry(sample, key, value):
     own = {"unit": "a", "stage": "self", "measure": key, "value": value, "note": "tự chấm"}
     Figure.objects.create(**Actor().stamp(), round=sample.rounds[""], **own)
-    return sample
 
 
 def awaited(sample, period=""):
@@ -333,6 +338,9 @@ def test_the_head_is_asked_about_an_own_entry_also_where_no_mark_is_awaited(
 def test_the_head_is_asked_about_an_own_exemption_that_sets_given_marks_aside(database):
     sample = with_own_entry("bloc", "not_applicable:2.1", "có")
     give_marks(sample)
+    assert results.scorecard(Snapshot.of(sample.rounds[""]), "a").criteria["2.1"].points == 30  # the later marks count
+
+    add_own_entry(sample, "not_applicable:2.1", "có")
     assert is_asked_about_own_entry(sample)
 
 

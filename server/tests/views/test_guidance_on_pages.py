@@ -353,7 +353,8 @@ def test_a_year_of_persons_speaks_of_no_unit(database):
         "setup/criteria/1.1",
         "/years",
     ):
-        assert not re.findall(".{0,20}(?:đơn vị(?! tính)|trưởng khối).{0,20}", head.get(path).text, re.IGNORECASE), path
+        text = head.get(path).text.replace("Các đơn vị: xem được số liệu của nhau", "")  # the choice to rate units
+        assert not re.findall(".{0,20}(?:đơn vị(?! tính)|trưởng khối).{0,20}", text, re.IGNORECASE), path
     head.post("/language", {"language": "en"})
     assert "Approve the chosen civil servants" in head.get().text
     assert "Publish the results" in head.get().text
