@@ -295,6 +295,23 @@ def test_the_only_candidate_without_a_group_is_refused() -> None:
     assert caught.value.bloc is not None  # points and ranks stand
 
 
+def test_one_who_gets_no_class_needs_no_group() -> None:
+    quota = "{percent: 20, of: units, rounding: down, within: group, order: points, ties: none, unused: lost}"
+    classes = f"""
+vetoed: none
+classes:
+  - {{id: first, title: First, points: ">= 50", quota: {quota}, otherwise: next}}
+  - {{id: other, title: Other, points: "< 50"}}
+facts: {{groups: {{staff: [u2, u3, u4, u5, u6]}}}}
+"""
+    unrated = "unclassified: [{id: new, title: New, when: [{rank: 1}]}]"
+
+    with pytest.raises(SpecError, match="E615"):
+        concluded(ranked(6), award("{at_most: none}", "[]", classes))
+    found = concluded(ranked(6), award("{at_most: none}", "[]", classes + unrated))
+    assert (found.classes["u1"], found.classes["u2"]) == (None, "first")
+
+
 @pytest.mark.parametrize(
     ("policy", "count", "wanted"),
     [

@@ -42,6 +42,8 @@ def candidates_alone_without_group(
     award = rule.id if isinstance(rule, AwardRule) else ""
     candidates = evaluator.truth(candidate_condition(facts.policy, rule), award, people=to_people)
     for who in entrants:
+        if not award and not facts.stored_facts(who, "class"):
+            continue  # it gets no class in any group, as a newcomer under `unclassified`
         pool = pool_of[who]
         is_alone = not pool.name and sizes[pool] == 1 and pool.bloc in blocs_with_groups
         if is_alone and who in candidates.sure:
