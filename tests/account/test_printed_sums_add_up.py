@@ -15,6 +15,7 @@ from tests.output.reading import number
 import covenant_rules as cr
 from covenant_rules.account.rows import statement_rows
 from covenant_rules.analysis.review import review_stages
+from covenant_rules.compiled.unscored import scored_among
 from covenant_rules.output.terminal.review import print_review
 from covenant_rules.testing import bloc_years
 
@@ -40,6 +41,12 @@ def assert_total(text, result):
         assert abs(number(text) - result.total) < CENT
 
 
+def from_combination(parts, node):
+    """Return the rows that add up: “The best …” or “The mean …” stands in place of the parts above it."""
+    names = [name for name, _ in parts]
+    return parts[names.index("The") :] if node.combine != "sum" and "The" in names else parts
+
+
 def assert_account(rows, result):
     covenant = result.card.filled
     under = {}
@@ -56,11 +63,12 @@ def assert_account(rows, result):
             outer.append((name, points, []))
         else:
             outer[-1][2].append((name, points))
-    for _, points, inner in outer:
-        assert_sum(inner, points, covenant.rounding)
+    for name, points, inner in outer:
+        if inner:
+            assert_sum(from_combination(inner, covenant.nodes[name]), points, covenant.rounding)
     if result.card.is_classified:
         assert len(outer) >= len(covenant.contents)
-        assert_sum([row[:2] for row in outer], total, covenant.rounding)
+        assert_sum(from_combination([row[:2] for row in outer], covenant), total, covenant.rounding)
 
 
 def assert_sentences(text):
@@ -101,6 +109,7 @@ def assert_notebook(standings):
 
 def assert_everything_adds_up(standings):
     covenant = standings.covenant
+    contents = scored_among(covenant.contents)  # figures for information have no column
     assert_review(standings)
     assert_notebook(standings)
     files = dict(cr.papers(standings, language="en"))
@@ -121,10 +130,10 @@ def assert_everything_adds_up(standings):
             cells = units[result.title.en]
             total = cells.pop("Total")
             parts = [cell for cell in cells.items() if not cell[0].startswith(("Incl.", "Of which"))]
-            assert len(parts) >= len(covenant.contents)
+            assert len(parts) >= len(contents)
             assert_total(total, result)
             assert_sum(parts, total, covenant.rounding)
-    for content in covenant.contents:
+    for content in contents:
         headings = {heading.id for criterion in content.criteria for heading in criterion.headings}
         heads, *rows, totals = sheets[f"Content {content.id}"]
         for column in range(3, len(heads)):

@@ -8,7 +8,7 @@ from types import SimpleNamespace
 from typing import Annotated
 
 import pytest
-from tests.support.one_criterion import covenant_of, points, scored
+from tests.support.one_criterion import covenant_of, points, scored, with_wholes_raised
 from tests.support.small_covenants import COUNT
 
 import covenant_rules as cr
@@ -269,9 +269,10 @@ def test_on_other_figures_the_advice_is_true(sector):
         covenant = covenant_of(
             {"use": ready.id, "with": case.get("with", {}), "points": 10 if ready.points is None else ready.points}
         )
-        measures = cr.load(covenant).covenant.measures
+        loaded = cr.load(covenant).covenant
+        measures = loaded.measures
         given = {name if "." in name else f"{sector}.{name}": value for name, value in case["figures"].items()}
-        figures = {f"u{number}": shaken(given, measures, chance) for number in range(8)}
+        figures = {f"u{number}": with_wholes_raised(shaken(given, measures, chance), loaded) for number in range(8)}
         bloc = cr.load(covenant, reports=[{"unit": unit, **row} for unit, row in figures.items()])
         (criterion,) = bloc.covenant.criteria
         before = points(cr.score(bloc))

@@ -286,6 +286,7 @@ def codes(call) -> list[str]:
         (target("a1/1", "target", [101]), "E833"),
         (Assumption("band", "a2/1", [99], at=95), None),
         (Assumption("band", "a1/1", [99], at=95), "E830"),
+        (Assumption("threshold", "a2/1", [99], at=33), "E850"),
         (Assumption("band", "a2/1", [5]), "E837"),
         (setting("a1/2", "first", []), "E841"),
         (target("a1/1", "goal", [1]), "E831"),

@@ -30,7 +30,7 @@ def text(words):
 
 def line(name, **settings):
     """Return a line where more is better, with this name and what the filling fixed."""
-    (real,) = cr.load(covenant_of({"use": "police.clearance", "with": {"target": 1}})).covenant.lines
+    (real,) = cr.load(covenant_of({"use": "police.clearance", "with": {"target": 90}})).covenant.lines
     return evolve(real, id=name, settings={key: Fraction(value) for key, value in settings.items()}, made_of=())
 
 

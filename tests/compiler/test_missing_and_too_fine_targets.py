@@ -1,7 +1,6 @@
 """A target is warned of where it is missing and needed, or finer than any result."""
 
 import pytest
-from attrs import evolve
 
 import covenant_rules as cr
 
@@ -58,13 +57,10 @@ def test_only_an_exemption_at_every_stage_spares_the_target(rows, is_needed, in_
     assert [bool(warnings(bloc, "W410")) for bloc in blocs] == [is_needed] * 3
 
 
-def test_the_criterion_is_named_and_an_older_warning_still_prints():
+def test_the_criterion_is_named():
     warning = warnings(load([RESULT]), "W410")[0]
-    older = evolve(warning, values={key: warning.values[key] for key in ("unit", "line", "setting")})
 
     assert "1 “Việc làm”" in warning.message("vi")
-    assert "the target `target`" in older.message("en")
-    assert older.help("en") == warning.help("en")
 
 
 @in_both_ways

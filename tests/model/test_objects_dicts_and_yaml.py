@@ -51,7 +51,7 @@ def test_the_example_of_the_readme(capsys):
     assert "\n80.00\n" in capsys.readouterr().out  # 4 days late cost 20 points
     assert m.to_dict(m.read(m.Covenant, cr.load(example["covenant"]))) == m.to_dict(example["covenant"])
     script = EXAMPLE.read_text(encoding="utf-8")
-    rule = script[script.index("office = ") : script.index("reply = ")]
+    rule = script[script.index("@office.rule") : script.index("reply = ")].strip()
     assert rule in (ROOT / "README.md").read_text(encoding="utf-8")
 
 

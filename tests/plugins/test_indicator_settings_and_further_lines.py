@@ -3,7 +3,7 @@
 from fractions import Fraction
 
 import pytest
-from tests.support.one_criterion import covenant_of, errors, points, scored
+from tests.support.one_criterion import covenant_of, errors, points, scored, with_wholes_raised
 
 import covenant_rules as cr
 from covenant_rules.cli import run
@@ -187,19 +187,17 @@ def test_a_quota_may_be_passed_without_a_word():
     assert "1,510/1,500, counted as 100 %" in cr.score(cr.load(covenant, reports=rows))["a"].ledger.text("en")
 
 
-def test_a_part_above_its_whole_is_capped_and_named():
+def test_a_part_above_its_whole_is_refused():
     covenant = covenant_of({"use": COURT, "with": {"target": 88, "each": 1}})
     rows = [{"unit": "a", **cases(110)}]
 
-    (warning,) = cr.check(covenant, reports=rows)
-
-    assert warning.code.startswith("W")
-    assert cr.score(cr.load(covenant, reports=rows))["a"].total == 10 + 12
+    assert errors(covenant, reports=rows) == [("E270", "[0].courts.criminal_settled")]
+    assert scored(covenant, {"a": cases(100)})["a"].total == 10 + 12
 
 
 @pytest.mark.slow
 def test_no_ready_criterion_refuses_figures_within_their_limits():
-    """The one figure is at its highest while the others are 1, and the other way round."""
+    """The one figure is at its highest, with its wholes, while the others are 1."""
     for ready in cr.Registry.discover().ready_criteria:
         case = ready.cases[0]
         criterion = {
@@ -208,7 +206,8 @@ def test_no_ready_criterion_refuses_figures_within_their_limits():
             "with": case.get("with", {}),
         }
         covenant = covenant_of(criterion)
-        measures = cr.load(covenant).covenant.measures.values()
+        loaded = cr.load(covenant).covenant
+        measures = loaded.measures.values()
         rows = []
         for number, highest in enumerate(measures):
             row = {"unit": f"unit-{number}"}
@@ -216,7 +215,7 @@ def test_no_ready_criterion_refuses_figures_within_their_limits():
                 quantity = measure.quantity
                 value = quantity.high if measure is highest else max(quantity.low, Fraction(1))
                 row[measure.id] = quantity.format(value, "en") if quantity.names else value
-            rows.append(row)
+            rows.append(with_wholes_raised(row, loaded))
 
         assert errors(covenant, reports=rows) == [], ready.id
 

@@ -8,6 +8,7 @@ from itertools import product
 
 from covenant_rules.compiled.covenant import Effect, Group
 from covenant_rules.compiled.switches import Role, split_variable_name, switch_symbol
+from covenant_rules.compiled.unscored import is_for_information
 from covenant_rules.formula import tree
 from covenant_rules.formula.quantity import Unit, day_text
 from covenant_rules.formula.reading import ParameterKind, Shape
@@ -133,6 +134,9 @@ def criterion(found, measures):
     )
     if found.slot is not None:
         return {**spelt, "registered": {"unfilled": found.slot.unfilled, "floors": dict(found.slot.floors)}}
+    if is_for_information(found):
+        (figure,) = next(iter(found.lines)).sources.values()
+        return {**spelt, "indicator": {"figure": source(figure, measures), "better": "higher"}}
     return {**spelt, "combine": found.combine, "lines": [item(i, measures) for i in found.items]}
 
 

@@ -138,8 +138,8 @@ STRUCK, OPEN, CLEAR = (True, False), (False, True), (False, False)
         ("1.1@t1", "1.1", {"cases@t1": 1, "cases@t2": 0}, STRUCK),
         ("1.1", "1.1", {"cases@t1": 1}, STRUCK),
         ("1", "1", {"cases@t1": 1}, STRUCK),
-        ("1.1@t1", "1.1", {"cases@t2": 0}, CLEAR),
-        ("1", "1", {}, CLEAR),
+        ("1.1@t1", "1.1", {"cases@t2": 0}, OPEN),
+        ("1", "1", {}, OPEN),
         ("1.1@t1", "1.1", {"cases@t1": 0}, OPEN),
         ("1.1@t2", "1.1", {}, OPEN),
         ("1.1", "1.1", {"cases@t1": 0, "cases@t2": 1}, CLEAR),
@@ -147,18 +147,38 @@ STRUCK, OPEN, CLEAR = (True, False), (False, True), (False, False)
         ("1.1", "1.1", {"cases@t1": 1, "waiver:1.1/2@t1": "Hội đồng"}, CLEAR),
     ],
 )
-def test_a_months_points_restore_a_reported_veto_and_await_no_other(kind, exempt, part, figures, expected):
+def test_a_months_later_points_end_its_exemption_from_a_veto(kind, exempt, part, figures, expected):
     vetoed = criterion(lines=[FULL, {"veto": "core.per_case", **PER_CASE}], not_applicable="full")
     sheet = covenant(vetoed, periods=TWO_MONTHS)
     sheet["contents"][0]["not_applicable"] = "full"
     sheet["contents"].append({"id": "2", "title": "Khác", "points": 100, "criteria": [criterion("2.1", lines=[FULL])]})
-    rows = figures | {f"not_applicable:{exempt}": "yes", f"{kind}:{part}@t1": 100}
+    sheet["corrects"] = {"final": "self"}
+    stages = {"self": figures | {f"not_applicable:{exempt}": "yes"}, "final": {f"{kind}:{part}@t1": 100}}
 
-    card = score(sheet, {"a": rows})["a"].card
-    frame = pl.DataFrame([{"unit": f"u{number}", "note": "Hội nghị", **rows} for number in range(20)])
+    def rows_of(unit):
+        return [{"unit": unit, "stage": stage, "note": "Hội nghị", **row} for stage, row in stages.items()]
+
+    card = cr.score(cr.load(sheet, reports=rows_of("a")))["a"].card
+    frame = pl.DataFrame([row for number in range(20) for row in rows_of(f"u{number}")])
 
     assert (bool(card.vetoes), bool(card.open_vetoes)) == expected
     assert set(cr.score(cr.load(sheet), frame).table["vetoes"].fill_null("")) == {" ".join(card.vetoes)}
+
+
+@pytest.mark.parametrize(
+    ("points", "figures", "expected"), [(100, {"cases@t1": 1}, CLEAR), (90, {"cases@t1": 1}, STRUCK), (90, {}, CLEAR)]
+)
+def test_a_meetings_exception_for_a_month_restores_only_a_reported_veto(points, figures, expected):
+    """The exemption gives 100, so agreed points of 100 only confirm it."""
+    vetoed = criterion(lines=[FULL, {"veto": "core.per_case", **PER_CASE}], not_applicable="full")
+    rows = figures | {"not_applicable:1.1": "yes", "agreed:1.1@t1": points}
+
+    sheet = covenant(vetoed, periods=TWO_MONTHS)
+    sheet["contents"].append({"id": "2", "title": "Khác", "points": 100, "criteria": [criterion("2.1", lines=[FULL])]})
+
+    card = score(sheet, {"a": rows})["a"].card
+
+    assert (bool(card.vetoes), bool(card.open_vetoes)) == expected
 
 
 @pytest.mark.parametrize(

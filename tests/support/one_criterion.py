@@ -1,5 +1,7 @@
 """A covenant around a few criteria, for tests of what a single criterion does."""
 
+from fractions import Fraction
+
 import covenant_rules as cr
 
 
@@ -20,6 +22,15 @@ def covenant_of(*criteria, year=2026, **more):
         ],
         **more,
     }
+
+
+def with_wholes_raised(figures, covenant):
+    """Return *figures* with each whole at least as large as its parts, which a loaded *covenant* knows."""
+    raised = dict(figures)
+    for pair in covenant.parts:
+        if pair.part in figures and pair.whole in figures:
+            raised[pair.whole] = max(raised[pair.whole], figures[pair.part], key=Fraction)
+    return raised
 
 
 def scored(covenant, figures, **parts):
