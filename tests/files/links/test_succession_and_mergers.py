@@ -100,6 +100,16 @@ def test_a_unit_that_absorbs_its_neighbour(unit, keys, mergers, total, codes):
     assert (totals(bloc), warned(bloc)) == ({unit: total}, codes)
 
 
+@pytest.mark.parametrize(("figure", "total"), [(None, 0), (75, 75)])
+def test_a_figure_that_cannot_be_merged_is_asked_of_the_unit(figure, total):
+    titles = {"a": {"title": AN_BINH, "merged_from": ["b"]}}
+
+    bloc = this_year(links_to(take="figure", of="x"), titles, figure=figure, when_missing="zero")
+
+    assert "x" in [row.key for page in cr.questions(bloc, "a") for row in page.rows if row.kind == "measure"]
+    assert (totals(bloc), warned(bloc)) == ({"a": total}, ["W452"])
+
+
 def test_a_unit_cannot_both_go_on_and_be_absorbed():
     titles = {"a": {"title": AN_BINH, "merged_from": ["b"]}, "b": BINH_MINH}
     assert "E490" in warned(

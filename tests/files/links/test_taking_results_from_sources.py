@@ -133,6 +133,22 @@ def test_a_source_without_scale_or_final_figures():
     assert {problem.code for problem in problems} == {"E456", "W450"}
 
 
+def test_a_default_is_warned_of_only_for_a_unit_that_the_source_does_not_know():
+    source = year({"a": 90, "b": None}, when_missing="zero")
+    links = links_to(take="figure", of="x", default=50)
+
+    bloc = year(dict.fromkeys(["a", "b", "new"]), links=links, sources={"s": source})
+
+    assert {result.unit: result.total for result in cr.score(bloc)} == {"a": 90, "b": 50, "new": 50}
+    assert [warning.values["units"].en for warning in bloc.warnings if warning.code == "W452"] == ["new"]
+
+
+def test_an_account_names_a_linked_part_by_its_title(source):
+    bloc = year({"b": None}, links=links_to(of="1"), sources={"s": source})
+
+    assert "the points of 1 “Một” in “Khối 2025”" in " ".join(cr.score(bloc)["b"].ledger.text("en").split())
+
+
 def test_the_advice_for_equal_ids_and_new_units_works(source):
     links = links_to(**{"from": ["s", "t"]}) | {"units": ["s", "t"]}
     links["sources"]["t"] = {"match": {"other-a": "a", "new": []}}
