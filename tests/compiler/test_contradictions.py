@@ -249,6 +249,23 @@ def test_a_frame_withholds_only_the_row_in_a_narrow_gap():
         cr.evaluate(bloc, {"x": 89.5})
 
 
+@pytest.mark.parametrize("name", [name for name in CASES if name.startswith(("E307", "E310"))])
+def test_a_reversed_line_is_refused_in_a_slot_too(name):
+    def in_slots(parts):
+        (criterion,) = parts["path"].contents[0].criteria
+        (report,) = parts["reports"]
+        filling = m.Filling("Task", lines=criterion.lines)
+        units = [m.Registration(unit, unit.upper(), slots={"1": filling}) for unit in "ab"]
+        return year({}, units=units, registered=m.Slot("pending")) | {"reports": [report, report | {"unit": "b"}]}
+
+    refused, *ways = CASES[name]()
+
+    errors = [problem for problem in cr.check(**in_slots(refused)) if problem.severity == "error"]
+    assert [(error.code, error.span.path[:8]) for error in errors] == [(name[:4], "units[0]"), (name[:4], "units[1]")]
+    for parts, totals in ways:
+        assert result_of(cr.load(**in_slots(parts))) == totals * 2
+
+
 def test_an_own_indicator_of_a_program_says_what_a_miss_earns():
     indicator = m.Indicator("done", "higher")
 
@@ -270,3 +287,5 @@ def test_an_own_indicator_of_a_program_says_what_a_miss_earns():
     assert result_of(cr.load(stored["covenant"], registrations=stored["registrations"], reports=slot()["reports"])) == [
         0
     ]
+    read_back = m.read(m.Covenant, m.to_dict(slot()["path"]))
+    assert result_of(cr.load(**slot() | {"path": read_back})) == [0]

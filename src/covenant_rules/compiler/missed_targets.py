@@ -16,6 +16,17 @@ from covenant_rules.text.diagnostics import SpecError, diagnostic
 MISS_NOT_SAID = "E308"
 
 
+def marked_as_new(covenant: shapes.Covenant) -> shapes.Covenant:
+    """Return the *covenant* that `covenant_of` has just made, with a mark that a stored copy of it lacks."""
+    object.__setattr__(covenant, "_is_new", True)
+    return covenant
+
+
+def is_new(given: object) -> bool:
+    """Say whether *given* is a covenant from `covenant_of`, whose slots are therefore checked too."""
+    return isinstance(given, shapes.Covenant) and given._is_new  # noqa: SLF001
+
+
 def require_below(criteria: Iterable[shapes.Criterion]) -> None:
     """Raise an error for each of *criteria* that scores an own indicator against a target, without `below`."""
     errors = [

@@ -173,7 +173,7 @@ def _key_of_definition(files: Files) -> Hashable | None:
             # The path stands as text too, since Windows ignores case when it compares a `Path`.
             key.append((part, str(part), file_fingerprint(part)))
         elif isinstance(part, Given) and (content := value_key(part.content)) is not None:
-            key.append((part.name, content, part.was_object))
+            key.append((part.name, content, part.is_new))
         else:
             return None
     return tuple(key)
@@ -194,7 +194,7 @@ def _compile_definition(
     problems = Problems(places, diagnostics)
     covenant_and_scope = None if document is None else read_covenant(document, registry, problems)
     # The registrations are read even without a covenant, for their own errors.
-    is_of_program = isinstance(files.covenant, Given) and files.covenant.was_object
+    is_of_program = isinstance(files.covenant, Given) and files.covenant.is_new
     units, units_document = _read_registrations(
         parts.registrations, covenant_and_scope, diagnostics, texts, is_of_program=is_of_program
     )
@@ -268,7 +268,7 @@ def _read_registrations(
 ) -> tuple[tuple[Registration, ...], Document | None]:
     """Return the compiled registrations and their document; without a covenant, only keys and types are checked.
 
-    *is_of_program* says that the covenant was given as an object, such as `covenant_of` returns.
+    *is_of_program* says that the covenant comes from `covenant_of`.
     """
     is_plain_list = False
     if isinstance(part, Given) and isinstance(part.content, list | tuple):
@@ -284,9 +284,8 @@ def _read_registrations(
     if shape is None or covenant_and_scope is None:
         return (), document
     covenant, scope = covenant_and_scope
-    if (
-        is_of_program and is_plain_list
-    ):  # stored registrations come as a whole, with their covenant's id
+    # Stored registrations come as a whole, with their covenant's id.
+    if is_of_program and is_plain_list:
         check_below_in_slots(shape.units, covenant, problems)
     scope = evolve(scope, problems=problems)
     declare_measures(shape.measures, scope)  # those that only slots need

@@ -58,7 +58,7 @@ class Given:
     name: str
     content: Text | Values | Iterable[object] | Frame
     default: Default = None
-    was_object: bool = False  # of the model, and no dict
+    is_new: bool = False  # a covenant from `covenant_of`, and no stored one
 
     def __str__(self) -> str:
         """Return its name, as a path does."""
