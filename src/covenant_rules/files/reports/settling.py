@@ -500,7 +500,8 @@ class _Settler:
     def _rank(self, key: str) -> int | Fraction:
         """Return the age of an entry. Points that a meeting entered again come after all else of that step."""
         renewal = self.history.renewals.get(key)
-        return self.ages[key] if renewal is None else max(self.ages[key], renewal + Fraction(1, 2))
+        age = self.ages[key]
+        return age if renewal is None or renewal < age else renewal + Fraction(1, 2)
 
     def _periods_of(self, key: str) -> Periods:
         """Return the periods that count for the unit, and in which the entry *key* can hold."""
