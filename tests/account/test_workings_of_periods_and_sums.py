@@ -8,7 +8,10 @@ from hypothesis import given
 from hypothesis import strategies as st
 from tests.properties.effort import never_few, seeded
 from tests.support.one_criterion import scored
+from tests.support.refusals import load_as_read
 from tests.support.small_covenants import COUNT, SHARE, banded, covenant, criterion, per_case, percentage
+
+import covenant_rules as cr
 
 
 @pytest.mark.parametrize(
@@ -202,7 +205,9 @@ def two_rates(figure, *, capped):
         ratio = {"of": part, "to": "plan", "if_zero": 0}
         measures[name] = {"title": name.title(), "from": {"ratio": ratio, "low": 0, "high": 100, "capped": capped}}
     line = {"award": "core.target_met", "with": {"target": 80, "better": "higher"}, "from": {"actual": "both"}}
-    return scored(covenant([criterion(10, line)], measures), {"a": {"a": 15, "b": 4, "plan": 10}})["a"]
+    reports = [{"unit": "a", "a": 15, "b": 4, "plan": 10}]
+    # Without a cap, a unit's own rate is refused. A linked or merged one, or one in an older record, is still told.
+    return cr.score(load_as_read(covenant([criterion(10, line)], measures), reports=reports))["a"]
 
 
 @pytest.mark.parametrize(

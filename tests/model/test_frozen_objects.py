@@ -107,7 +107,10 @@ def test_a_compiled_class_called_as_the_model_says_so():
     written = covenant(ON_TIME)
 
     with pytest.raises(TypeError, match=r"covenant_rules\.model\.Covenant"):
-        cr.Covenant("own", "2026", "Own", written.rounding, written.ranking, written.contents)
+        cr.Covenant(covenant="own", edition="2026", title="Own", contents=written.contents)
+    # By position the arguments happen to fit in number, so it is `load` that says so.
+    with pytest.raises(TypeError, match=r"covenant_rules\.model\.Covenant"):
+        cr.load(cr.Covenant("own", "2026", "Own", written.rounding, written.ranking, written.contents))
     with pytest.raises(TypeError, match=r"covenant_rules\.model\.Registration"):
         cr.Registration("a", "A", ranked=False, because="new")
 
