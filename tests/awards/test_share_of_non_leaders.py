@@ -8,7 +8,7 @@ import pytest
 
 from covenant_rules.awards.evaluate import State
 from covenant_rules.awards.reasons import Reason, ShareFound, Verdict, check_shares
-from covenant_rules.model.policy import Missed, Person, Policy, Share, ShareRule, Year
+from covenant_rules.model.policy import Facts, Missed, Person, Policy, Share, ShareRule
 from covenant_rules.text.language import Text
 
 GIVEN, REFUSED, OPEN = State
@@ -22,7 +22,7 @@ def rule(missed=Missed.REPORT, least="3/5"):
 def policy(found):
     """Return a policy; who is called l… leads."""
     people = tuple(Person(n, Text.same(n), "u", n.startswith("l")) for n in ("l1", "l2", "l3", "n1", "n2", "n3"))
-    return Policy("x", rounded=True, shares=(found,), year=Year(people=people))
+    return Policy("x", rounded=True, shares=(found,), year=Facts(people=people))
 
 
 def verdicts(**states):
