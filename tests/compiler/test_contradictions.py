@@ -223,6 +223,11 @@ def test_a_ceiling_below_one_per_cent_and_a_threshold_as_penalty_are_scored():
     assert result_of(cr.load(**faults(5, FULL, threshold))) == [98]
 
 
+@pytest.mark.parametrize("kind", ["Nợ đọng xây dựng", "chữa số liệu", "khống số liệu"])
+def test_a_violation_that_begins_like_a_denial_without_its_accents_counts(kind):
+    assert result_of(cr.load(**violated(kind))) == ["b", "c"]
+
+
 def test_a_ballot_that_more_pass_than_there_are_places_is_refused_only_if_its_order_differs():
     assert result_of(cr.load(**voted(ONE, a=8, b=6))) == ["a"]
     assert result_of(cr.load(**voted(ONE, a=7, b=7))) == ["a"]

@@ -4,13 +4,14 @@ from __future__ import annotations
 
 import re
 
-from covenant_rules.text.language import id_of
+from covenant_rules.text.language import id_of, normalise
 from covenant_rules.text.names import name_key
 from covenant_rules.text.semantics import undone
 
 # Matched against an id. A workbook hands `không` on as `false`.
 _NONE = r"|0|false|none|nil|no(-violations?)?|(khong|ko|chua)(-co)?(-gi|-vi-pham(-gi|-nao)?)?"
-_DENIAL = r"(khong|ko|chua|no|not)-"
+# Matched with its accents, since `nợ` (debt) and `chữa` (to cure) deny nothing.
+_DENIAL = r"\W*(không|khong|ko|chưa|chua|no|not)[\W_]+\w"
 
 
 def violation_key(kind: str) -> str:
@@ -35,4 +36,4 @@ def may_deny_a_violation(kind: str) -> bool:
 
     "Không phát hiện vi phạm" (none found) does, but "không nộp báo cáo" (no report sent) is a violation.
     """
-    return bool(re.match(_DENIAL, id_of(kind)))
+    return bool(re.match(_DENIAL, normalise(kind).casefold()))
