@@ -270,6 +270,16 @@ YEARS = {
     "268ae67f": STORED_BY_0_22,
     "94dae621": STORED_BY_0_23,
 }
+# 0.25.0 refuses these years, or the way in which their release read them. So it takes one more correction.
+REFUSED_LATER = {
+    "yellow-cell-exchanged": "contradictions-are-refused",  # stated points stand under a moved number
+    "targets-exchanged": "contradictions-are-refused",
+    "uncapped-rate-in-a-mean": "contradictions-are-refused",  # a rate of 150 where 100 is the limit
+    "part-after-a-heading": "contradictions-are-refused",
+    "veto-under-a-months-points": "later-entries-count",  # agreed points beside an exemption, at one stage
+    "blank-under-a-months-points": "later-entries-count",
+    "veto-under-the-years-points": "later-entries-count",
+}
 # The titles that the headings get after the form was filled.
 NEW_HEADINGS = {
     "headings-exchanged": ["Án dân sự", "Án hình sự"],

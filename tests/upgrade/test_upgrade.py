@@ -54,7 +54,8 @@ def test_a_correction_changes_its_own_years_and_not_their_neighbours(release, tm
 
     for name, (correction, _) in corrected_years.YEARS[release].items():
         outcome = check_case(tmp_path / "cases" / name, RELEASES[release])
-        assert (outcome.failures, outcome.corrections) == ({}, {correction} - {None}), name
+        expected = {correction, corrected_years.REFUSED_LATER.get(name)} - {None}
+        assert (outcome.failures, outcome.corrections) == ({}, expected), name
         assert any(step.startswith("verify") for step in outcome.steps), name
 
 
