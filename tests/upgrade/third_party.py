@@ -8,7 +8,7 @@ import shutil
 import sys
 from pathlib import Path
 
-from tests.upgrade import province, releases, routes
+from tests.upgrade import corrected_years, province, releases, routes
 from tests.upgrade.ready_years import profile_settings, years_of_profiles
 
 import covenant_rules as cr
@@ -35,11 +35,33 @@ def write(folder):
 
     criteria = {f"{SECTOR}.{province.own_name(ready.id)}": ready for ready in ours.ready_criteria}
     years = []
-    for parts in years_of_profiles(criteria):
+    for parts in [*years_of_profiles(criteria), _year_of_callers()]:
         bloc = cr.load(**parts)
         decided = routes.decisions(cr.score(bloc))
         years.append({"parts": parts, "decided": decided, "record": cr.record(bloc).decode()})
     routes.write_json(folder / YEARS, years)
+
+
+def _year_of_callers():
+    """Return a year whose rules call the two core rules that 0.25.0 corrected, with figures that both read alike."""
+    settings = {"core.achievement@1": {"target": 80}, "core.scaled@1": {"worst": 0, "best": 80}}
+    criteria = [
+        {
+            "id": str(number),
+            "title": name,
+            "points": 10,
+            "rule": f"{SECTOR}.{province.own_name(name)}",
+            "with": with_,
+            "from": {"actual": "result"},
+        }
+        for number, (name, with_) in enumerate(settings.items(), start=1)
+    ]
+    measures = {"result": {"title": "Kết quả", "unit": "count", "low": 0, "high": 1000}}
+    return {
+        "path": corrected_years.covenant(criteria) | {"measures": measures},
+        "registrations": {"covenant": "cum", "units": [{"unit": "an", "title": "An"}]},
+        "reports": [{"unit": "an", "measure": "result", "value": 40}],
+    }
 
 
 def check(folder):

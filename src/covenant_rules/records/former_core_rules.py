@@ -6,46 +6,33 @@ same rule, and a replay takes the one formula or the other, like any other corre
 
 from __future__ import annotations
 
-from collections.abc import Callable, Mapping
 from functools import cache
 
 from attrs import evolve
 
 from covenant_rules.formula.reading import read
-from covenant_rules.plugin import Points, clamp, ratio, when
-from covenant_rules.rules.core import LikeActual, Whatever
 from covenant_rules.rules.editions import edition_name
 from covenant_rules.rules.loading import Plugin
 from covenant_rules.rules.registry import CORE, Registry
 from covenant_rules.rules.rule import Rule
 from covenant_rules.text.frozen import FrozenDict
-from covenant_rules.text.semantics import undoing, undone
+from covenant_rules.text.semantics import CORE_FORMULAS, MISSED_TARGET, undoing, undone
 
-
-def _achievement(actual: Whatever, /, *, target: LikeActual, points: Points) -> Points:
-    return points * when(target <= 0, 1, clamp(ratio(actual, target, if_zero=1), 0, 1))
-
-
-def _scaled(actual: Whatever, /, *, worst: LikeActual, best: LikeActual, points: Points) -> Points:
-    return points * clamp(ratio(actual - worst, best - worst, if_zero=0), 0, 1)
-
-
-_FORMER_FUNCTIONS: Mapping[str, Callable[..., object]] = FrozenDict(
-    {"core.achievement@1": _achievement, "core.scaled@1": _scaled}
-)
+_CORRECTED_RULES = frozenset({"core.achievement@1", "core.scaled@1"})
 
 
 @cache
 def _former_and_corrected(name: str) -> tuple[Rule, Rule]:
-    function = _FORMER_FUNCTIONS[name]
     with undoing([]):  # the result is shared by all replays
         corrected = Registry.of()[name]
-        return evolve(corrected, reading=read(function), function=function), corrected
+    assert corrected.function is not None
+    with undoing([CORE_FORMULAS]):
+        return evolve(corrected, reading=read(corrected.function)), corrected
 
 
 def _corrected_fingerprint(name: str, fingerprint: str) -> str:
     """Return the *fingerprint* of the rule *name*, or today's if it is that of the rule before its correction."""
-    if name not in _FORMER_FUNCTIONS:
+    if name not in _CORRECTED_RULES:
         return fingerprint
     former, corrected = _former_and_corrected(name)
     return corrected.fingerprint if fingerprint == former.fingerprint else fingerprint
@@ -57,10 +44,10 @@ def with_core_rules_of_replay(registry: Registry) -> Registry:
     if sector is None:
         return registry
     replacements = {}
-    for name in _FORMER_FUNCTIONS.keys() & sector.editions:
+    for name in _CORRECTED_RULES.intersection(sector.editions):
         former, corrected = _former_and_corrected(name)
         wanted, other = corrected, former
-        if undone("missed-target-is-not-met"):
+        if undone(MISSED_TARGET):
             wanted, other = former, corrected
         if sector.editions[name].fingerprint == other.fingerprint:
             replacements[name] = evolve(wanted, origin=sector.origin)

@@ -1,5 +1,6 @@
 """Reads a rule as earlier releases did, so that their records and committed fingerprints still hold.
 
+Up to 0.24.0 two core rules had other formulas, and so had every rule that calls them.
 Up to 0.14.0 they only guessed how a rule spells its levels.
 Up to 0.4.0 a day equalled no date. Before 0.4.0 they traced the function itself: a float was no decimal, a level no
 name, and `int(x)` took a path for each value. Before 0.3.0 they called it once, on symbols that refused every branch,
@@ -17,7 +18,7 @@ from covenant_rules.formula.tracer.paths import IntPaths
 from covenant_rules.formula.tree import Node, Op, Symbol
 from covenant_rules.rules.rule import Rule, fingerprint_of, readings_by_guess
 from covenant_rules.text.diagnostics import FormulaError, diagnostic
-from covenant_rules.text.semantics import REAL_VALUES, undoing
+from covenant_rules.text.semantics import CORE_FORMULAS, MISSED_TARGET, REAL_VALUES, undoing
 
 
 def _operator(op: Op, *, swapped: bool = False) -> Callable[..., Expression]:
@@ -74,6 +75,10 @@ def former_readings(function: Callable[..., object]) -> Iterator[tuple[Reading, 
     for int_paths in (IntPaths.WHERE_FEW, IntPaths.ALWAYS):
         if reading := _read_or_none(function, int_paths=int_paths):
             yield reading, None
+    with undoing([CORE_FORMULAS]):
+        reading = _read_or_none(function)
+    if reading is not None:
+        yield reading, MISSED_TARGET
     for reading in readings_by_guess(function):
         yield reading, REAL_VALUES
     manners: list[tuple[dict[str, Any], str]] = [
@@ -83,7 +88,7 @@ def former_readings(function: Callable[..., object]) -> Iterator[tuple[Reading, 
         ({"former_tracer": _trace_once}, "rule-equals-python"),
     ]
     for manner, correction in manners:
-        with undoing([REAL_VALUES]):
+        with undoing([REAL_VALUES, CORE_FORMULAS]):
             reading = _read_or_none(function, **manner)
         if reading is not None:
             yield reading, correction
@@ -93,5 +98,6 @@ def had_fingerprint(rule: Rule, fingerprint: str) -> bool:
     """Say whether *rule* has that *fingerprint*, or had it with the same meaning while `int(x)` took paths."""
     if rule.fingerprint == fingerprint or rule.function is None:
         return rule.fingerprint == fingerprint
-    former = _read_or_none(rule.function, int_paths=IntPaths.ALWAYS)
+    with undoing([CORE_FORMULAS]):  # every release that wrote such a file had the former core rules
+        former = _read_or_none(rule.function, int_paths=IntPaths.ALWAYS)
     return former is not None and fingerprint_of(former) == fingerprint

@@ -31,6 +31,7 @@ from covenant_rules.plugin import (
     steps,
     when,
 )
+from covenant_rules.text.semantics import CORE_FORMULAS, undone
 
 core = Sector("core", vi="Quy tắc chung", en="Common rules", api=1)
 
@@ -84,6 +85,8 @@ def achievement(actual: Whatever, /, *, target: LikeActual, points: Points) -> P
 
     Under a planned loss, each per cent by which it is exceeded costs one per cent. A loss misses a target of zero.
     """
+    if undone(CORE_FORMULAS):
+        return points * when(target <= 0, 1, clamp(ratio(actual, target, if_zero=1), 0, 1))
     planned_loss = maximum(-target, 0)
     of_loss = when(actual >= 0, 1, clamp(2 + ratio(actual, planned_loss, if_zero=-2), 0, 1))
     return points * when(target <= 0, of_loss, clamp(ratio(actual, target, if_zero=1), 0, 1))
@@ -101,6 +104,8 @@ def reduction(actual: Whatever, /, *, target: PositiveLikeActual, points: Points
 def scaled(actual: Whatever, /, *, worst: LikeActual, best: LikeActual, points: Points) -> Points:
     """Give nothing at *worst*, the standard at *best*, in proportion between; either may be the higher."""
     share = clamp(ratio(actual - worst, best - worst, if_zero=0), 0, 1)
+    if undone(CORE_FORMULAS):
+        return points * share
     return points * maximum(share, equals(worst, best) * equals(actual, best))
 
 

@@ -7,11 +7,13 @@ and the meaning of any definition under `published NAME`.
 from __future__ import annotations
 
 from collections.abc import Mapping
+from contextlib import suppress
 from typing import Any
 
 from attrs import evolve, frozen
 
 from covenant_rules.formula.interval import Interval
+from covenant_rules.formula.reading import read
 from covenant_rules.rules.definitions import (
     INDICATOR,
     USE,
@@ -25,6 +27,8 @@ from covenant_rules.rules.ready import indicator_of
 from covenant_rules.rules.registry import Registry
 from covenant_rules.rules.rule import fingerprint_of, readings_by_guess
 from covenant_rules.rules.sector import LoadedSector
+from covenant_rules.text.diagnostics import CovenantError
+from covenant_rules.text.semantics import CORE_FORMULAS, undoing
 
 PUBLISHED = "published "  # before the name of a definition in the file
 ADVICE_OF_NEW_ID = "restore it, and give the changed one another id"
@@ -73,8 +77,16 @@ class Comparison:
         return self.committed[name] in map(fingerprint_of, former)
 
     def _has_other_formula(self, name: str) -> bool:
-        is_committed_rule = "@" in name and name in self.committed and name in self.registry
-        return is_committed_rule and self.registry[name].fingerprint != self.committed[name]
+        if not ("@" in name and name in self.committed and name in self.registry):
+            return False
+        rule = self.registry[name]
+        if rule.fingerprint == self.committed[name]:
+            return False
+        # A rule that calls a corrected core rule follows it, and its author has changed nothing.
+        if rule.function is not None:
+            with undoing([CORE_FORMULAS]), suppress(CovenantError):
+                return fingerprint_of(read(rule.function)) != self.committed[name]
+        return True
 
     def _change_of_meaning(self, name: str, definition: Definition) -> str | None:
         """Return the message for the first difference: in the hash, the rules applied, the scale or the limits."""
