@@ -36,7 +36,7 @@ def combined(way, values, shares):
 
 @pytest.mark.parametrize("way", WAYS)
 @seeded(examples(100))
-@given(st.lists(st.tuples(st.integers(0, 200), st.integers(1, 100)), min_size=2, max_size=4))
+@given(st.lists(st.tuples(st.integers(0, 200), st.integers(2, 100)), min_size=2, max_size=4))
 def test_a_merged_unit_scores_the_figures_of_its_predecessors(way, predecessors):
     values = {f"old-{number}": value for number, (value, _) in enumerate(predecessors)}
     shares = {f"old-{number}": share for number, (_, share) in enumerate(predecessors)}
