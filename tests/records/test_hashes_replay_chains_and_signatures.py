@@ -11,6 +11,8 @@ from tests.records.years import SHEET, TRIAL, UNITS, in_format_1
 from tests.support.folders import CORE
 from tests.support.folders import write as write_bloc
 
+import covenant_rules as cr
+from covenant_rules import model
 from covenant_rules.files.loader import load
 from covenant_rules.plugin import Number, Points, Quantity, Sector, clamp
 from covenant_rules.records import signing
@@ -158,6 +160,14 @@ def test_a_report_in_another_encoding_is_embedded_as_text(folder):
     record = make_record(load(folder, registry=CORE), CORE)
     assert "a,final,n,1,dân" in record.parts["reports.csv"]
     assert problems(record, CORE) == ()
+
+
+def test_a_level_whose_name_ends_in_a_per_cent_sign_keeps_it():
+    levels = {"under 95%": 0, "from 95%": 10}
+    criterion = model.Criterion("plan", "Plan", 10, rule="core.levels", with_={"levels": levels})
+    bloc = cr.load(cr.covenant_of("Bloc", [criterion]), reports=[{"unit": "a", "plan": "from 95%"}])
+
+    assert cr.verify(cr.record(bloc)).standings["a"].total == 10
 
 
 # A forger who makes every hash anew is found by recomputing.

@@ -42,7 +42,8 @@ def reports_csv(bloc: Bloc) -> str:
             measure = bloc.covenant.measures.get(measure_id)  # None for a special row
             quantity = None if measure is None else measure.quantity
             text = report_value_text(value, quantity)
-            if isinstance(value, Fraction):  # a per cent that is not in doubt came with its sign
+            # A per cent that is not in doubt came as text with its sign. The name of a level may end in one too.
+            if isinstance(value, Fraction) and quantity and quantity.unit is Unit.PERCENT:
                 text = text.removesuffix("%")
             row = [report.unit, report.stage, key, text, note]
             writer.writerow([*row, report.bloc] if has_blocs else row)
