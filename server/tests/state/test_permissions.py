@@ -139,8 +139,8 @@ def test_an_assessor_sees_and_appraises_only_who_is_assigned(database):
         chief.get(path).status
         for path in ("units/b", "units/b/excel", "history", "export", "preview", "votes", "facts")
     } == {403}
-    assert [chief.post(f"units/{unit}/send-back", {"reason": "x"}).status for unit in "bc"] == [403, 200]
     assert "Đã thẩm định xong" in chief.fill("c", {"rate@t1": "50"}, "theo sổ", then="appraise").text
+    assert [chief.post(f"units/{unit}/send-back", {"reason": "x"}).status for unit in "bc"] == [403, 200]
 
     whole_year = Membership.objects.get(year=staff.year, role="appraiser")
     head.submit(f"members/{whole_year.pk}", {"person:a": "on"})

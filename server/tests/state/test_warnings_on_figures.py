@@ -60,6 +60,8 @@ def test_a_figure_is_compared_only_with_those_that_its_reader_may_see(bloc):
     ]
     for unit in UNITS[1:]:
         clerks[unit].fill(unit, then="hand-in")
+    assert warned(clerks["xa-a"].get("units/xa-a/review")) == ""  # its own form is not in yet
+    Year.objects.update(own_form_first=False)
     assert "“Xã A”" in warned(clerks["xa-a"].get("units/xa-a/review"))
     Year.objects.update(peers="nothing")
     assert warned(clerks["xa-a"].get("units/xa-a")) == ""
@@ -172,9 +174,9 @@ def test_a_veto_under_a_decided_class_is_told(database):
     head.change("setup/units", {"names": "An", "post": "chuyen-mon"})
     decision = {"unit": "an", "class": "hoan-thanh-tot", "authority": "Giám đốc", "because": "Sau cuộc họp"}
     page = head.submit("facts?section=decided", {f"decided-{key}": value for key, value in decision.items()})
-    assert "vẫn được xếp loại" not in page.text
+    assert "trường hợp loại trừ" not in page.text
 
     page = head.submit("facts", {"violations-unit": "an", "violations-kind": "Kỷ luật"})
 
-    assert "An vẫn được xếp loại “Hoàn thành tốt nhiệm vụ” theo quyết định" in page.text
+    assert "An được quyết định xếp loại “Hoàn thành tốt nhiệm vụ”, nhưng lại thuộc trường hợp loại trừ" in page.text
     assert "ở “Vi phạm, dữ kiện” gỡ quyết định ấy" in page.text
