@@ -14,12 +14,14 @@ import covenant_rules as cr
 USUAL = 100
 # Zero comes last, so that a target is met by work where it can be, and not by having none.
 FACTORS = ("1.1", "0.9", "0.75", "2", "0.5", "0.02", "0")
+# A part above its whole, or a rate or mark beyond its limit: earlier releases warned of what 0.25.0 refuses.
+IMPOSSIBLE = {"W270", "W650", "W651", "W657"}
 
 
 def rows_for(bloc, worked, dice):
     """Return reports at two stages: at `self` all units do well, and at `final` they do anything."""
     alone = evolve(bloc, registrations=bloc.registrations[:1])
-    asked = _card(alone, {}).missing
+    asked = _card(alone).missing
     quantities = {name: _quantities()[name] for name in asked if name in _quantities()}
     starts = [_start(quantities, figures) for figures in worked or [{}]]
     choices = {name: _choices(quantity, starts[0][name]) for name, quantity in quantities.items()}
@@ -97,19 +99,18 @@ def _varied(bloc, figures, choices, dice):
 def _earned(bloc, figures):
     """Return the points without any bonus; None where the figures are refused or decide nothing."""
     try:
-        card = _card(bloc, figures)
+        if figures:  # the first release takes a frame, but no rows
+            bloc = cr.with_frame(bloc, pa.Table.from_pylist(_rows(bloc.registrations[0].unit, "final", figures)))
+        card = _card(bloc)
     except cr.CovenantError:
         return None
-    if card.total.exact is None:
+    if card.total.exact is None or any(warning.code in IMPOSSIBLE for warning in bloc.warnings):
         return None
     return sum(score.points.low - score.bonus.low for score in card.criteria.values())
 
 
-def _card(bloc, figures):
-    unit = bloc.registrations[0].unit
-    if figures:  # the first release takes a frame, but no rows
-        bloc = cr.with_frame(bloc, pa.Table.from_pylist(_rows(unit, "final", figures)))
-    return cr.score(bloc)[unit].card
+def _card(bloc):
+    return cr.score(bloc)[bloc.registrations[0].unit].card
 
 
 def _typed(value, quantity):

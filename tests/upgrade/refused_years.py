@@ -44,6 +44,8 @@ def _register(folder, name):
 
 def _fix_and_publish(before):
     from covenant_rules_server.models import Year
+    from covenant_rules_server.state.refusals import withholds_points
+    from covenant_rules_server.state.snapshots import Snapshot
     from server.tests.people import Bloc
 
     bloc = Bloc(Year.objects.get(pk=before["year"]))
@@ -51,6 +53,10 @@ def _fix_and_publish(before):
     totals = before["totals"]
     for page in ("", "setup", "setup/texts", "setup/classes", "history", f"units/{next(iter(totals))}"):
         assert head.get(page).status == 200, f"the page /{page} is locked"
+    if any(withholds_points(Snapshot.of(bloc.round), unit) for unit in totals):  # no one fix fits these
+        assert "không nhận" in head.get().text, "it does not say what to mend"
+        assert "/results/" not in head.publish().url, "it is published with a refused rule or figure"
+        return
     # The server keeps figures and not their files, so a refused table of reports leaves nothing to fix.
     if head.get("export").status != 200:
         assert head.get("papers").status == 409, "papers are given without the awards"
