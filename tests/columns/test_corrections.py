@@ -89,7 +89,7 @@ def both_ways(seed):
 
 
 @pytest.mark.bulk
-@pytest.mark.parametrize("seed", [*range(40), 141])  # the last has a name in three blocs
+@pytest.mark.parametrize("seed", [*range(40), 73, 141])  # the last two have absent namesakes
 def test_corrections_are_the_same_in_both_ways(seed):
     in_columns, by_unit = both_ways(seed)
     assert in_columns == by_unit

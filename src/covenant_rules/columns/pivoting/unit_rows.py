@@ -16,10 +16,11 @@ from covenant_rules.columns.pivoting.owners import (
     settle_units,
 )
 from covenant_rules.columns.reading.cells import BadCell
+from covenant_rules.columns.reading.periods import PERIOD_ID
 from covenant_rules.columns.reading.sources import ROW
 from covenant_rules.files.reports.consistency import TWO_BLOCS
 from covenant_rules.files.reports.drafts import BLANK_UNIT
-from covenant_rules.files.tabular.cells import BLOC, UNIT
+from covenant_rules.files.tabular.cells import BLOC, MEASURE, UNIT
 from covenant_rules.text.diagnostics import diagnostic
 
 NOT_LISTED = -1  # the index of a unit that has no row at a stage that counts
@@ -84,7 +85,7 @@ def units_of(
         owner_of[nameless] = owner_of[nameless[:1]]
         blanks[UNIT] = nameless
     refusals = [*_rows_under_another_bloc(rows, owners), *_rows_with_blanks(rows, blanks)]
-    moved = list(moved_units(owners, key_of, is_counted))
+    moved = list(moved_units(owners, key_of, _of_reporting_units(rows, owners, is_counted)))
     for first, position in moved:
         row, name, bloc = rows.select(ROW, UNIT, BLOC).row(position)
         error = moved_unit_error(name, rows[BLOC][first], bloc)
@@ -108,6 +109,19 @@ def units_of(
         has_filled_blocs=owners.shared[BLOC].null_count() > len(owners.unowned),
         has_respelt_names=_has_respelt_names(owners),
     )
+
+
+def _of_reporting_units(rows: pl.DataFrame, owners: Owners, is_counted: Mask) -> Mask:
+    """Return the counted rows, without the empty one that stands for a unit which has only other stages."""
+    if owners.shared.is_empty():  # no unit can have moved
+        return is_counted
+    cells = rows.drop(ROW, UNIT, BLOC, MEASURE, PERIOD_ID, strict=False)
+    has_cell = np.zeros(len(rows), bool)
+    for column in cells:
+        has_cell |= column.is_not_null().to_numpy()
+    is_reporting = np.zeros(len(rows), bool)
+    is_reporting[owners.unit_of[has_cell & is_counted]] = True
+    return is_counted & is_reporting[owners.unit_of]
 
 
 def _first_rows(owner_of: Ints, stage_of: Ints, stage_count: int) -> Ints:
