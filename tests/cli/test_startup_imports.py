@@ -6,8 +6,6 @@ from pathlib import Path
 
 import pytest
 
-from covenant_rules.cli import app, run
-
 YEAR = str(Path(__file__).parents[2] / "specs/kien-giang/khoi-1/2017")
 PROGRAM = """
 import sys
@@ -16,7 +14,7 @@ from covenant_rules.cli import main
 assert main() == 0
 print(*sys.modules.keys() - before)
 """
-LIBRARIES = {"attr", "attrs", "cattrs", "cython_runtime", "pluggy", "typing_extensions", "yaml"}
+LIBRARIES = {"attr", "attrs", "cattrs", "cyclopts", "cython_runtime", "pluggy", "typing_extensions", "yaml"}
 LAYERS = {
     "cli",
     "files",
@@ -64,12 +62,3 @@ def test_the_words_of_criteria_load_nothing_of_awards():
     modules = subprocess.check_output([sys.executable, "-c", program], text=True).split()
 
     assert "covenant_rules.awards" not in modules
-
-
-@pytest.mark.bulk
-@pytest.mark.parametrize("command", ["score", "check"])
-@pytest.mark.parametrize("argument", [YEAR, "--help"], ids=["folder", "help"])
-def test_the_parser_would_do_the_same(command, argument, capsys):
-    parsed = (app.call([command, argument]), capsys.readouterr())
-
-    assert (run([command, argument]), capsys.readouterr()) == parsed

@@ -56,9 +56,14 @@ def test_a_name_like_a_header_is_a_unit(name, is_registered):
 @pytest.mark.bulk
 @pytest.mark.parametrize("name", LIKE_HEADERS)
 def test_a_name_in_capitals_is_named_where_it_is_not_scored(name):
-    bloc = points([name.upper(), "AN BÌNH", "TÂN HÒA"])
+    names = [name.upper(), "AN BÌNH", "TÂN HÒA"]
+    if name in ("Tân Trụ", "Trừ Văn Thố"):  # they may head a column of penalties
+        with pytest.raises(cr.SpecError, match=f"(?s)E953.*{name.upper()}.*register"):
+            points(names)
+    else:
+        assert name.upper() in told(points(names).warnings)
 
-    assert name.upper() in told(bloc.warnings)
+    assert totals(points(names, units=names)) == [97, 90, 83]
 
 
 def test_a_skipped_column_of_figures_is_named_although_it_is_headed_like_a_signer():

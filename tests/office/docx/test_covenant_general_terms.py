@@ -130,7 +130,7 @@ def shapes():
 def test_every_key_has_words_or_is_listed_as_deciding_nothing(shape):
     tables = (WORDED_TOGETHER, IN_THE_TABLE_OF_CRITERIA, DECIDES_NOTHING, EVIDENCE)
     listed = " ".join([WORDED.get(shape, ("", ""))[1], *(table.get(shape, "") for table in tables)])
-    keys = {field.name.rstrip("_") for field in attrs.fields(shape)}
+    keys = {field.name.rstrip("_") for field in attrs.fields(shape) if field.init}
 
     assert sorted(keys - NAMES) == sorted(listed.split())
 

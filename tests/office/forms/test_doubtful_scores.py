@@ -79,7 +79,7 @@ def test_the_standard_or_another_sum_confirms_nothing(load, sums, lines):
         ("-|Nộp chậm|-2|2;+|Sai mẫu|-2|2", 6),
         ("-|Nộp chậm|-5|2;-|Sai mẫu|-5|2", 6),
         ("a|Điểm trừ||;-|Nộp chậm|2|2", 8),
-        ("a|Điểm trừ||3;-|Nộp chậm|-2|", 7),
+        ("a|Điểm trừ||3;-|Nộp chậm|-2|;-|Sai mẫu|-1|", 7),
         ("a|Kế hoạch|6|6;b|Sơ kết|4|4;c|Điểm thưởng|+3|3;+|Sáng kiến|+2|2;+|Mô hình|+1|1", 10 + 3),
         ("-|Nộp chậm|-5|2;-|Sáng kiến|+2|2", 10),
         ("-|Nộp chậm|-2|2;-|Sai mẫu|-1|1;-|Vắng họp|-1|1", 6),
