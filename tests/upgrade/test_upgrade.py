@@ -68,7 +68,7 @@ def test_a_correction_fails_no_linked_record_and_locks_no_year_on_a_server(relea
     for case in sorted(cases.glob("recorded-*")):
         outcome = check_case(case, RELEASES[release])
         assert outcome.failures == {}, case.name
-        # No release could draw on a year that ends before it begins.
+        # That one year has no units to draw on.
         assert "verify linked" in outcome.steps or case.name == "recorded-contradictions-are-refused", case.name
     refused = write_refused(release, code_of(release, tmp_path), cases)
     assert refused or release == LAST
