@@ -315,7 +315,7 @@ def test_the_chair_chooses_between_equals_under_decree_335(enter, installation, 
             saved = appraiser.submit(form, month_of_work(month, done), having="seen", to=f"{form}/appraise")
             assert "chưa lưu được" not in saved.text
 
-    head.approve("Tổng kết", "công chức").press("Ghi người đứng đầu và xếp loại của cơ quan")
+    head.approve("Tổng kết", "công chức").press("Vi phạm, dữ kiện", "Nhóm (0)")
     head.press("Không ai trong danh sách là người đứng đầu").press("Công bố kết quả").see("Chưa công bố").look("tie")
     head.press("Nếu bằng nhau ở suất cuối, hãy ghi quyết định của hội nghị")
     head.choose("Công chức", "Công chức B").choose("Xếp loại", "Hoàn thành xuất sắc nhiệm vụ")
@@ -401,7 +401,7 @@ def test_the_form_of_lam_dong_on_a_phone_without_scripts_and_an_election(enter, 
     head.write("Tên khối", "Cải cách hành chính").write("Năm", "2020").attach(
         "Bảng điểm", table.name, table.read_bytes()
     )
-    head.field("Đơn vị tự ghi điểm").check()
+    head.choose("Năm này chấm điểm", "False").field("Đơn vị tự ghi điểm").check()
     head.press("Đọc bảng điểm", "Thêm đơn vị").write("Tên các đơn vị", "Sở A\nSở B\nSở C").press("Lưu")
     head.press("Thêm khen thưởng cá nhân").look("personal-award").press("Quay lại", "Thêm cuộc bầu")
     head.write("Chức danh", "Khối trưởng năm sau").examine("election").press("Lưu")
@@ -442,9 +442,8 @@ def test_the_form_of_lam_dong_on_a_phone_without_scripts_and_an_election(enter, 
 
 def test_a_cross_scored_year_with_a_ballot_by_what_the_first_page_offers(enter, installation):
     head = enter(installation().start().first_run_link(), "thu-ky").press("Mở khối đầu tiên từ bảng điểm")
-    head.write("Tên khối", "Khối 1").write("Năm", "2020").attach("Bảng điểm", "khoi-1.docx", word_table()).press(
-        "Đọc bảng điểm"
-    )
+    head.write("Tên khối", "Khối 1").write("Năm", "2020").attach("Bảng điểm", "khoi-1.docx", word_table())
+    head.choose("Năm này chấm điểm", "False").press("Đọc bảng điểm")
     assert head.next_thing() == "Ghi danh sách đơn vị"
     head.write("Tên các đơn vị", "Sở A\nSở B\nSở C").press("Lưu", "2.1 Phát động phong trào")
     head.choose("Cách tính điểm", "Các đơn vị chấm chéo, lấy trung bình").press("Lưu", "Thêm hình thức khen thưởng")

@@ -107,6 +107,8 @@ def test_a_draft_changes_nothing_for_those_who_may_not_read_it(kind, adapt):
     report(sample, "c", 70, then="hand-in")
     sample.people["head"].approve("c")
     insiders = {"b", "appraiser", "head"} if kind == "staff" else {"b", "appraiser", "head", "board"}
+    if adapt is b_merges_into_a:  # a successor, and so its assessor, answers for its predecessor's figures
+        insiders |= {"a", "assessor"}
     readers = {name: person for name, person in sample.people.items() if name not in insiders}
     report(sample, "b", 10)  # a superior's points fall with this result
     before = {name: answers_to(person, sample) for name, person in readers.items()}
