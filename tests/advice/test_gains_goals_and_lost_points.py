@@ -243,7 +243,7 @@ def test_no_per_cent_is_advised_that_would_be_taken_for_a_fraction(tmp_path):
         advised = load_bloc(tmp_path, sheet, units, f"a,final,r,{float(gain.after)},{others}")
         assert not {"W504", "W655"} & {warning.code for warning in advised.warnings}
     steep = one_criterion(
-        "award: core.banded, with: {table: {'>= 0.8': 5, '< 0.8': 0}}, from: {value: r}", measures={"r": RATE}
+        "award: core.banded, with: {table: {'>= 0.8%': 5, '< 0.8%': 0}}, from: {value: r}", measures={"r": RATE}
     )
     (gain,) = gains_of(tmp_path, steep, "a,final,r,0," + others, units).gains
     assert (gain.after, gain.is_smallest) == (F("1.1"), False)

@@ -293,7 +293,7 @@ def test_a_report_names_who_registered():
 @pytest.mark.slow
 def test_ballots_follow_the_rules_with_the_most_votes_first_and_their_note():
     counts = {
-        "vice": {"stated": ["cam"], "source": "A newspaper"},
+        "vice": {"stated": ["binh"], "source": "A newspaper"},
         "head": {"present": 4, "votes": {"binh": 1, "dong": 3}, "source": "Second round; the first was tied."},
     }
     minutes = paper(june(graded=NAMES, stage="final", facts={"ballots": counts}), "bien-ban")

@@ -6,6 +6,7 @@ from types import ModuleType
 
 import pytest
 from tests.plugins.releases import NO_CHANGE, REFUSED, commit_as_0_7_did, signed_bloc
+from tests.support.refusals import opened
 
 import covenant_rules as cr
 from covenant_rules.plugin import hookimpl
@@ -64,7 +65,9 @@ def test_a_change_in_use_is_told_once(release, install, change, name):
     registry = install(release(REFUSED[change][0]))
 
     for signer in ("A", "A", "B"):  # later loads share the work of the first
-        assert told(signed_bloc(registry, signer=signer)) == [name]
+        bloc = opened(signed_bloc, registry, signer=signer)
+        assert told(bloc) == [name]
+        assert {error.code for error in bloc.refusals} == ({"E200"} if "bare name" in change else set())
 
 
 @pytest.mark.parametrize("edits", NO_CHANGE.values(), ids=NO_CHANGE)

@@ -7,7 +7,8 @@ from itertools import product
 from math import floor
 
 import pytest
-from tests.support.one_criterion import covenant_of, points, scored
+from tests.support.one_criterion import covenant_of, points
+from tests.support.refusals import load_as_read
 
 import covenant_rules as cr
 from covenant_rules.rules.indicators import BONUS_SETTINGS, CHOICES
@@ -20,6 +21,13 @@ INDICATORS = [ready for ready in REGISTRY.ready_criteria if indicator_of(ready)]
 ROUNDS = 20 if os.environ.get("COVENANT_RULES_THOROUGH") else 1
 UNITS = "abcdef"
 TEN = Fraction(10)
+
+
+def scored(covenant, figures):
+    """Score also a part above its whole, which a merger or a link may bring, though a unit cannot report it."""
+    bloc = load_as_read(covenant, reports=[{"unit": unit, **row} for unit, row in figures.items()])
+    assert {problem.code for problem in bloc.warnings if problem.severity == "error"} <= {"E270"}
+    return cr.score(bloc)
 
 
 def figure(source, report, of_nothing=None):
@@ -101,6 +109,11 @@ def as_typed(value, quantity):
     return quantity.format(value, "en") if quantity.names or quantity.unit == "yes_no" else value
 
 
+def as_target(value, quantity):
+    """Return a target as written; a low per cent needs its sign, or it may be a fraction or an amount."""
+    return f"{value}%" if quantity.unit == "percent" else as_typed(value, quantity)
+
+
 def choices_of(ready, name):
     """Return the choices of a shared setting. A sector's own second line takes `below` too, and knows no `ratio`."""
     return [word for word in CHOICES.get(name, ()) if word != "ratio" or len(ready.definition["lines"]) <= 1]
@@ -150,7 +163,7 @@ def test_each_way_gives_what_the_manual_says(ready):
         criteria = []
         for way in ways:
             has_target = way.get("against") in (None, "leader")
-            settings = {**way, **({"target": as_typed(target, quantity)} if has_target else {})}
+            settings = {**way, **({"target": as_target(target, quantity)} if has_target else {})}
             criteria.append({"use": ready.id, "with": settings})
         if len(ready.definition["lines"]) > 1:  # its other line is met, and counts for half
             for report in typed.values():
@@ -205,6 +218,10 @@ def spelled_out(ready, settings):
     return {name: defaults[name] for name in names if name in defaults} | shared
 
 
+def is_share(indicator):
+    return not isinstance(indicator.figure, str) and "ratio" in indicator.figure
+
+
 def has_a_target(ready):
     """Say whether its own lines compare with a target; the steps of a decree do not."""
     names = {common_setting_name(ready, name) for name in ready.settings}
@@ -216,6 +233,8 @@ def test_spelling_out_settings_changes_no_points(ready):
     criterion = {"use": ready.id, "points": ready.points or 10}
     quantity, *_ = prepared(ready, random.Random(0))
     targets = quantity.names[1:] or (3, 35)
+    if is_share(indicator_of(ready)):
+        targets = [as_target(value, quantity) for value in targets]
     ways = [settings for target in targets for settings in own_settings(ready, target)]
     brief = covenant_of(*(criterion | {"with": way} for way in ways))
     long = covenant_of(*(criterion | {"with": spelled_out(ready, way)} for way in ways))

@@ -83,11 +83,14 @@ def test_advice_is_logged_once_and_in_full(route, tmp_path):
 @pytest.mark.parametrize("route", ROUTES)
 def test_a_slip_in_a_figure_is_logged_once_without_its_unit_and_value(route, tmp_path):
     with logged_texts() as texts:
-        for rate in (0.95, 0.85):
-            ROUTES[route](RIGHT, rate, tmp_path)
+        for rate in (0.45, 0.35):
+            if route == "evaluate":  # alone, only a figure from 0.5 is in doubt, and it needs a note to be read
+                cr.evaluate(RIGHT, {"files": rate + 0.5, "late": 3, "note": "checked"})
+            else:
+                ROUTES[route](RIGHT, rate, tmp_path)
 
     assert codes_in(texts) in (["W503"], ["W504"])
-    assert not re.search(r"(?i)person|seven|[89]5|90", texts[0])
+    assert not re.search(r"(?i)person|seven|[3489]5|90", texts[0])
 
 
 @pytest.mark.parametrize("route", ROUTES)
@@ -160,7 +163,7 @@ def test_a_line_that_a_unit_named_after_itself_is_logged_without_its_id():
 
 
 def test_a_frame_logs_nothing_about_the_reports_and_units_that_it_replaces():
-    with_a_slip = cr.load(RIGHT, reports=rows(0.95))
+    with_a_slip = cr.load(RIGHT, reports=rows(0.45))
     without_units = cr.load(m.to_yaml(RIGHT).encode())
     with logged_texts() as texts:
         cr.score(with_a_slip, columns(95))
@@ -173,7 +176,7 @@ def test_a_frame_logs_nothing_about_the_reports_and_units_that_it_replaces():
 
 def test_check_and_files_log_no_advice():
     with logged_texts() as texts:
-        checked = cr.check(FORGETFUL, reports=rows(0.95))
+        checked = cr.check(FORGETFUL, reports=rows(0.45))
         from_text = cr.load(m.to_yaml(FORGETFUL).encode(), reports=rows(95))
         cr.score(from_text)
 
@@ -183,7 +186,7 @@ def test_check_and_files_log_no_advice():
 
 
 def test_a_warning_at_the_covenant_that_names_a_unit_is_logged_without_it():
-    slot = m.Criterion("own", "Own", 100, registered=m.Slot("pending", with_={"target": 0.95}))
+    slot = m.Criterion("own", "Own", 100, registered=m.Slot("pending", with_={"target": 0.95, "below": "nothing"}))
     filling = m.Filling(title="Rate", indicator=m.Indicator("files", "higher"))
     units = [m.Registration("seven", PERSON, slots={"own": filling})]
     with logged_texts() as texts:
@@ -226,7 +229,7 @@ def test_a_filter_silences_the_advice_on_one_criterion():
 
 def test_a_command_shows_a_warning_and_does_not_log_it_too(tmp_path, capsys):
     (tmp_path / "covenant.yaml").write_text(m.to_yaml(RIGHT), encoding="utf-8")
-    command = ["batch", tmp_path / "covenant.yaml", "--in", in_a_file(0.95, tmp_path), "--out", tmp_path / "scores.csv"]
+    command = ["batch", tmp_path / "covenant.yaml", "--in", in_a_file(0.45, tmp_path), "--out", tmp_path / "scores.csv"]
     with logged_texts() as texts:
         code = run([*map(str, command)])
         cr.load(FORGETFUL)  # the program that called the command is told as before
@@ -248,7 +251,7 @@ def test_a_command_in_another_thread_mutes_only_itself():
     with logged_texts() as texts:
         thread.start()
         has_begun.wait(20)
-        cr.score(cr.load(RIGHT, reports=rows(0.95)))
+        cr.score(cr.load(RIGHT, reports=rows(0.45)))
         with muted():  # a second command, which begins later and ends later
             may_end.set()
             thread.join()
@@ -272,7 +275,7 @@ def test_a_plain_script_sees_the_log_on_stderr():
     script = (
         "import covenant_rules as cr\n"
         "rate = cr.Criterion('rate', 'Rate', 60, rule='core.percentage')\n"
-        "print(cr.evaluate(rate, {'value': 0.95}).decimal)"
+        "print(cr.evaluate(rate, {'value': 0.95, 'note': 'checked'}).decimal)"
     )
     done = subprocess.run([sys.executable, "-c", script], capture_output=True, encoding="utf-8", check=True)
 
