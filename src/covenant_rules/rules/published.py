@@ -85,7 +85,7 @@ class Comparison:
         # A rule that calls a corrected core rule follows it, and its author has changed nothing.
         if rule.function is not None:
             with undoing([CORE_FORMULAS]), suppress(CovenantError):
-                return fingerprint_of(read(rule.function)) != self.committed[name]
+                return bool(fingerprint_of(read(rule.function)) != self.committed[name])
         return True
 
     def _change_of_meaning(self, name: str, definition: Definition) -> str | None:
