@@ -121,6 +121,7 @@ def clean_rows(dice, count):
     ]
 
 
+CONFIRMED_EXEMPTION = {"late": "0", "points:c2": "5", "not_applicable:c2": "có"}
 VALID_CHANGES = [
     *({name: None} for name in (*MEASURES, "target:c0.target")),
     {"late": None, "absent": None},
@@ -128,15 +129,16 @@ VALID_CHANGES = [
     {"rate": "0,9"},
     {"target:c4.target": "0,9"},
     {"not_applicable:c0": "x", "not_applicable:c1": "có"},
-    {"not_applicable:c2": "mới lập"},
+    {"not_applicable:c2": "có", "note": "mới lập"},
     {"late": "1", "points:c2": "4,5"},
-    {"late": "0", "points:c2": "5", "not_applicable:c2": "có"},
+    CONFIRMED_EXEMPTION,
     {"agreed:c3": "3,3333", "note": "Hội nghị khối"},
     {"agreed:c3": "7", "note": "Hội nghị khối"},
 ]
 WRONG_CHANGES = [
     {"solved": "31"},
     {"late": "chưa có"},
+    {"not_applicable:c2": "mới lập"},
     {"rate": "180%"},
     {"points:c2": "1"},
     {"late": None, "points:c2": "2"},
@@ -158,6 +160,8 @@ def dirty_table(seed, kind):
         terms["compared"] = dice.choice(["mean", "median"])
     rows = clean_rows(dice, 37)  # the last is alone in its bloc
     changes = dice.sample(VALID_CHANGES, 5)
+    if kind in ("leader", "mean"):  # beside a figure of the bloc, such a row is scored unit by unit
+        changes = [change for change in changes if change != CONFIRMED_EXEMPTION]
     if kind != "self-scores":
         changes += dice.sample(WRONG_CHANGES, dice.choice([0, 0, 2]))
         for row, name in zip(dice.sample(rows, 3), dice.sample(NAMES, 3), strict=True):

@@ -186,7 +186,7 @@ def test_agreed_points_in_one_bloc_change_no_types_and_count(session):
 
 
 def test_refused_cells_stop_the_job_or_are_told(session, tmp_path):
-    """A cell that means nothing, or a second row of a registered unit, stops a strict job; else it is left out and named."""
+    """A cell that means nothing, or a figure that a unit gives twice, stops a strict job; else it is left out and named."""
     covenant = covenant_of(tmp_path, "competition")
     table = evidence(60)
     cases = table.column("cases").to_pylist()
@@ -203,7 +203,7 @@ def test_refused_cells_stop_the_job_or_are_told(session, tmp_path):
     )
     told = spark.refused(frame, covenant, language="en", registrations=signed).toArrow()
     assert sorted(zip(*(told.column(name).to_pylist() for name in ("unit", "column", "code")), strict=True)) == [
-        ("u3", "unit", "E511"), ("u7", "cases", "E156"),
+        *(("u3", name, "E511") for name in ("cases", "done", "planned", "share")), ("u7", "cases", "E156"),
     ]  # fmt: skip
 
 
