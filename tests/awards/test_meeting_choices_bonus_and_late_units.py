@@ -11,6 +11,7 @@ from hypothesis import strategies as st
 from tests.awards.blocs import SHEET, bloc, codes, concluded, given, states, with_policy, write_year
 
 import covenant_rules as cr
+from covenant_rules.awards.conclude import apply_policy
 from covenant_rules.cli import run
 
 ONE = "{at_most: 1, order: rank, ties: undecided, unused: lost}"
@@ -168,8 +169,9 @@ def test_no_completion_overturns_a_rank_or_a_decision(units, late, method, break
     sheet = SHEET.replace("competition, precision: rounded, ties: shared", ranking)
     policy = AWARDS + CLASSES + deciding(*sorted(choices))
     gaps = {unit: (None, units[unit][1]) for unit in late}
-    early = cr.conclude(cr.score(with_policy(bloc(units | gaps, sheet), policy)))
-    final = cr.conclude(cr.score(with_policy(bloc(units, sheet), policy)))
+    # `conclude` would refuse a drawn choice that has no effect.
+    early = apply_policy(cr.score(with_policy(bloc(units | gaps, sheet), policy)))
+    final = apply_policy(cr.score(with_policy(bloc(units, sheet), policy)))
 
     for result in early.standings:
         assert result.position.best <= final.standings[result.unit].rank <= result.position.worst

@@ -121,15 +121,20 @@ def test_a_part_stays_within_its_whole():
 
 
 def test_a_gap_between_bands_of_a_ratio_is_found_with_round_figures():
-    table = {">= 90": 5, "80 .. 89": 3, "otherwise": 0}
+    table = {">= 90": 5, "80 .. 88": 3, "otherwise": 0}
 
     proof = cr.prove(covenant([criterion(5, banded(share("done", "due"), table))], FILES))
 
     worse, better = only(asked(proof, "better", "1.1")).witnesses
     assert (worse.points, better.points) == (3, 0)
-    assert 89 < 100 * better.figures["done"] / better.figures["due"] < 90
-    assert better.figures["due"] == 1000
+    assert (better.figures["done"], better.figures["due"]) == (89, 100)
     assert proof.undirected == ("due",)
+
+
+def test_a_gap_whose_figures_are_refused_is_not_proved_harmless():
+    table = {">= 90": 5, "80 .. 89": 3, "otherwise": 0}
+
+    assert not cr.prove(covenant([criterion(5, banded(share("done", "due"), table))], FILES))
 
 
 @pytest.mark.parametrize(
