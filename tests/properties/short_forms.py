@@ -65,9 +65,9 @@ def add_copy(drawing, year):
 
 
 def restate_scale(covenant):
-    """Let a mean of contents say what it comes to, after their points have changed."""
-    if covenant["combine"] == "mean":
-        covenant["scale"] = standard_points(covenant["contents"], "mean")
+    """Let the `scale` say what the contents come to, after their points have changed."""
+    if "scale" in covenant:
+        covenant["scale"] = standard_points(covenant["contents"], covenant["combine"])
 
 
 def empty_a_content(drawing, year):
@@ -86,6 +86,7 @@ def empty_a_content(drawing, year):
     for criterion in criteria:
         criterion["not_applicable"] = tape.of(treatments)
         decisions = {(unit, f"{kind}:{criterion['id']}") for kind in ("not_applicable", "agreed", "points")}
+        decisions.add((unit, f"agreed:{content['id']}"))  # such points would hide the exemption
         year.rows[:] = [row for row in year.rows if (row["unit"], row["measure"].partition("@")[0]) not in decisions]
         year.rows.append(report_row(unit, f"not_applicable:{criterion['id']}", "yes", REASON))
 

@@ -102,7 +102,10 @@ def standard_points(children: Sequence[Document], combine: str) -> Fraction:
         "weight" in child and ("rule" in child or "graded" in child) for child in children
     )
     if combine == "mean" and not takes_shares:
-        weights = [Fraction(child.get("weight", 1)) for child in children]
+        by_id: dict[str, Fraction] = {}
+        for child in children:  # a copy has the weight of its original
+            by_id[child["id"]] = Fraction(child.get("weight", by_id.get(child.get("like", ""), 1)))
+        weights = by_id.values()
         return Fraction(sum(map(mul, points, weights)) / sum(weights))
     return Fraction(sum(points) if combine == "sum" else max(points))
 

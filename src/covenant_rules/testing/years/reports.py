@@ -7,7 +7,7 @@ from collections.abc import Iterator, Sequence
 from fractions import Fraction
 
 from covenant_rules.compiled.switches import id_at_period
-from covenant_rules.formula.quantity import Quantity
+from covenant_rules.formula.quantity import Quantity, Unit
 from covenant_rules.testing.samples import exact_value_text
 from covenant_rules.testing.years.covenant import nodes_of
 from covenant_rules.testing.years.drawing import DIVIDED_UNIT, REASON, Drawing
@@ -140,9 +140,7 @@ def _draw_figure(drawing: Drawing, unit: Document, measure: str, period: str | N
         return []
     if juror is True and drawing.tape.one_in(3):  # that juror was absent
         return [report_row(unit["unit"], f"not_applicable:{key}", "yes", REASON)]
-    value = drawing.tape.value(quantity)
-    if decimal_places(value) is None:  # such as 1/3, which no decimal writes
-        value = quantity.low or Fraction(0)
+    value = _draw_value(drawing, quantity)
     values = {unit["unit"]: value}
     merge = declaration.get("merge")  # how the figures of merged units combine, such as `sum`
     if merge and "merged_from" in unit:
@@ -152,11 +150,20 @@ def _draw_figure(drawing: Drawing, unit: Document, measure: str, period: str | N
     ]
 
 
+def _draw_value(drawing: Drawing, quantity: Quantity) -> Fraction:
+    """Return a figure that a report can state: not 1/3, which no decimal writes, nor 0.7 %, which may mean 70 %."""
+    value = drawing.tape.value(quantity)
+    may_be_fraction = quantity.unit is Unit.PERCENT and Fraction(1, 2) <= value < 1
+    if may_be_fraction or decimal_places(value) is None:
+        return quantity.low or Fraction(0)
+    return value
+
+
 def _draw_former_figures(
     drawing: Drawing, unit: Document, first_value: Fraction, merge: str, quantity: Quantity
 ) -> dict[str, Fraction] | None:
     """Return a figure for each of the two units that merged into *unit*; None if the measure refuses their merger."""
-    second_value = drawing.tape.value(quantity)
+    second_value = _draw_value(drawing, quantity)
     # The second one counts in full, unless it was divided between this unit and another.
     second_share = Fraction(unit.get("shares", {}).get(DIVIDED_UNIT, 100), 100)
     if second_share < 1:
