@@ -27,6 +27,6 @@
   criteria: {"1.1": "10"}
   because: "The targets 0 for models and growth are met whatever was done."
 - unit: "target-negative"
-  total: "8.33"
-  criteria: {"1.1": "25/3"}
-  because: "The target -5 is met although -30 is lower: (20/40 + 1 + 1) / 3 = 5/6 of 10."
+  total: "5"
+  criteria: {"1.1": "5"}
+  because: "-30 misses the target -5 by more than its size, and earns nothing: (20/40 + 1 + 0) / 3 = 1/2 of 10."
