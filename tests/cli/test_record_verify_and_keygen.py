@@ -361,6 +361,8 @@ def test_an_older_edition_is_recomputed_with_that_edition(old, said, install):
     assert (code, err) == (0, "")
     assert "made with covenant-rules-zztrial" not in err
     assert "covenant-rules-zztrial 1.0; recomputed with" in out
+    covenant = Path("bloc/covenant.yaml")  # a rule with several editions must name one
+    covenant.write_text(covenant.read_text("utf-8").replace("zztrial.share", "zztrial.share@2"), "utf-8")
     assert said("record", "bloc", "--out", "new.json")[0] == 0
     assert total("new.json") == "7.5"
     assert said("verify", "new.json")[0] == 0

@@ -33,7 +33,7 @@ def in_fork(function, *arguments):
 
 def test_a_large_frame_goes_there_and_back(bloc):
     half = pl.select(unit=pl.format("u{}", pl.int_range(150_000)), rate=pl.int_range(150_000) % 100)
-    frame = pl.concat([half, half], rechunk=False)
+    frame = pl.concat([half, half.with_columns(pl.col("unit") + "b")], rechunk=False)
     scores = in_fork(cr.score, bloc, frame)
     assert (scores.table["total"] == frame["rate"]).all()
     assert scores.warnings[-1].code == "W774"

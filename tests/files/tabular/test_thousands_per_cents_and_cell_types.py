@@ -14,6 +14,7 @@ import pyarrow.parquet
 import pytest
 import xlsxwriter
 from tests.support.folders import CORE, HEAD
+from tests.support.refusals import opened
 
 import covenant_rules as cr
 from covenant_rules.files.loader import load
@@ -206,13 +207,14 @@ def test_a_decimal_comma_parts_no_number(folder, door, text):
     "text", ["", "không", "khong", "K", "-", "0", "có", "x", "9", "không áp dụng", "không chấp nhận"]
 )
 def test_a_mark_holds_where_its_cell_says_so(folder, door, form, mark, held, text):
-    """Blank and no are no, in both forms; yes and a word are yes; another number is neither, nor is what no begins.
+    """No is no, and so is a blank beside other figures; yes is yes; another number is neither, nor is what no begins.
 
     Model-calculated: 100 + 50 + 50 - 7, and with the mark 50 more, 50 less, or 7 more.
     """
     wanted = {"có": held, "x": held, "không áp dụng": held, "9": ["E154"], "không chấp nhận": ["E154"]}.get(text, 193)
-    if not text and form is long and not mark.startswith("waiver"):
-        wanted = held  # a reason on a row of its own
+    is_reason_alone = not text and form is long
+    if is_reason_alone or (text == "không áp dụng" and mark.startswith("invalid")):
+        wanted = ["E535"]
     assert answer(folder, form({mark: text}), door) == wanted
 
 
@@ -312,32 +314,33 @@ def warned(folder, cells):
     text = UNITS.replace("{unit: a, title: {vi: A, en: A}}", ", ".join(units))
     (folder / "registrations.yaml").write_text(text, encoding="utf-8")
     written(folder, [("unit", "stage", "measure", "value"), *cells], "csv")
-    return [(one.code, one.span.text) for one in load(folder, registry=CORE).warnings if one.code < "W6"]
+    return [(one.code, one.span.text) for one in cr.check(folder, registry=CORE) if one.code < "W6"]
 
 
 @pytest.mark.parametrize(
     ("shares", "codes"),
     [
-        (("0.95", "90", "99"), ["W504"]),  # one office copied the number behind Excel's 95%
-        (("0.95", "0.9", "1"), ["W503"]),  # all did
+        (("0.95", "90", "99"), ["E530"]),  # one office copied the number behind Excel's 95%
+        (("0.95", "0.9", "1"), ["E530"] * 3),  # all did
         (("0.95%", "90", "99"), []),
         (("0.95", "2", "7"), []),  # a measure that is small everywhere
         (("0.02", "0", "0.1"), []),
         (("0.4", "90", "99"), []),  # 40 would be as odd as 0.4
         (("0.1", "1.1", "1.2"), []),  # nobody has 10
-        (("0.95", "12", "99"), ["W504"]),  # one small per cent among the others hides no fraction
+        (("0.95", "12", "99"), ["E530"]),  # one small per cent among the others hides no fraction
     ],
 )
 def test_per_cents_held_as_fractions(folder, shares, codes):
     """A fraction scores a hundredth of the points; it is told where the column gives it away."""
     cells = [(unit, "final", "share", value) for unit, value in zip("abc", shares, strict=True)]
-    told = [code for code, _ in warned(folder, cells) if code in ("W503", "W504")]
+    told = [code for code, _ in warned(folder, cells) if code in ("E530", "W503", "W504")]
     assert told == codes
-    covenant, out = load(folder, registry=CORE).covenant, folder / "out.csv"
+    covenant, out = opened(load, folder, registry=CORE).covenant, folder / "out.csv"
     done = cr.batch(covenant, folder / "reports.csv", out)
     scores = cr.score(covenant, {"unit": list("abc"), "share": list(shares)})
-    assert [one.code for one in done.warnings] == [one.code for one in scores.warnings] == codes
-    assert [one.span.within for one in done.warnings] == ["2:4" for _ in codes]
+    assert [cell.found.code for cell in scores.bad] == codes
+    assert (done.bad.read_text(encoding="utf-8").count(",E530,") if done.bad else 0) == len(codes)
+    assert [*done.warnings, *scores.warnings] == []
 
 
 @pytest.mark.parametrize(
