@@ -99,6 +99,9 @@ def is_clear_answer(prefix: str, value: object) -> bool:
     """Say whether *value* is a known answer. A waiver names its authority, so any is that does not deny it."""
     answers = (_BLANK_OR_NO, _YES, _NUMBER, _HOLDS[prefix], _DOES_NOT_HOLD[prefix])
     words = _bare(value)
+    # `Sai` (false, or wrong) may deny a rejection, or be its reason; `Đúng` (true, or right) likewise.
+    if prefix == INVALID and words in ("dung", "sai"):
+        return False
     if any(answer.fullmatch(words) for answer in answers) or cell_text(value).casefold() in ANSWERS:
         return True
     return prefix == WAIVER and not _NOT_GRANTED.search(words)
