@@ -444,5 +444,8 @@ class EditSteps(YearEditor):
             self.change_units(0)
         self.vote(n)
         former = units.pop()
-        self.change(f"units/{pick(units, n)}/merger", {f"former:{former}": "on"})
+        path = f"units/{pick(units, n)}/merger"
+        _, fields = self.at().get(f"setup/{path}").form()
+        reports_itself = {name: "" for name in fields if name.startswith("merge:")}
+        self.change(path, {f"former:{former}": "on", **reports_itself})
         self.correct_ballot(n)

@@ -9,6 +9,7 @@ from contextlib import suppress
 from http.client import HTTPException
 from threading import Event
 from time import sleep
+from urllib.parse import urljoin
 
 import pytest
 
@@ -27,6 +28,7 @@ class Clerk(Remote):
         self.unit = unit
         self.name = name
         self.ended = ended
+        self.base = urljoin(server.url, "/rounds/1/")
         self.submit(server.links[unit], {"person": name})
 
     def send(self, url, fields):
