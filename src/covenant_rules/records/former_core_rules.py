@@ -16,7 +16,7 @@ from covenant_rules.rules.loading import Plugin
 from covenant_rules.rules.registry import CORE, Registry
 from covenant_rules.rules.rule import Rule
 from covenant_rules.text.frozen import FrozenDict
-from covenant_rules.text.semantics import CORE_FORMULAS, MISSED_TARGET, undoing, undone
+from covenant_rules.text.semantics import CORE_FORMULAS, undoing, undone
 
 _CORRECTED_RULES = frozenset({"core.achievement@1", "core.scaled@1"})
 
@@ -47,7 +47,7 @@ def with_core_rules_of_replay(registry: Registry) -> Registry:
     for name in _CORRECTED_RULES.intersection(sector.editions):
         former, corrected = _former_and_corrected(name)
         wanted, other = corrected, former
-        if undone(MISSED_TARGET):
+        if undone("missed-target-is-not-met"):
             wanted, other = former, corrected
         if sector.editions[name].fingerprint == other.fingerprint:
             replacements[name] = evolve(wanted, origin=sector.origin)
