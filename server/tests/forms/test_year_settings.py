@@ -25,10 +25,13 @@ def test_the_board_stays_on_a_year_until_it_is_published(bloc):
     clerk = account("can-bo", (bloc.year, "unit", "xa-a")).at(bloc.round)
     board = account("ban", (None, "board", ""))
     clerk.fill("xa-a", then="hand-in")
+    this_year = clerk.base
     bloc.enter("@head").post("next-year")
-    assert board.get("/board").main.xpath(".//tbody//a/@href") == [clerk.base]
+    clerk.at(bloc.year.successors.get().final_round()).fill(
+        "xa-a", {"rate": "90", "trees": "5", "plan": "có"}, then="hand-in"
+    )
+    assert board.get("/board").main.xpath(".//tbody//a/@href") == [this_year]
     publish(bloc.enter("@head"), bloc)
-    clerk.at(bloc.year.successors.get().final_round())
     assert board.get("/board").main.xpath(".//tbody//a/@href") == [clerk.base]
 
 

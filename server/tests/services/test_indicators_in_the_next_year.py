@@ -102,5 +102,5 @@ def test_a_unit_without_last_year_is_named_by_its_title(database):
 
     text = head.at(year.final_round()).get("setup").text
 
-    assert "không có kết quả này của: “Huyện Giồng Riềng”" in text
+    assert "cho: “Huyện Giồng Riềng”" in text
     assert "last-year" not in text

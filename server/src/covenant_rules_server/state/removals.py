@@ -35,7 +35,8 @@ def _lost_rows(old: Rules, new: Rules, renames: Renames) -> Iterator[Difference]
         kept = [_identity(row, Renames()) for row in table.rows(new_facts.get(name))]
         for row in table.rows(old_facts.get(name)):
             if _identity(row, renames) not in kept:
-                cells = [value for column, value in row.items() if column not in ("person", "leader")]
+                # In the table's order, since PostgreSQL sorts the keys of a stored row.
+                cells = [row[name] for name in table.columns if name in row and name not in ("person", "leader")]
                 yield Difference(str(table.title), describe(cells, titles=titles_of(old)), NOTHING)
 
 
