@@ -73,7 +73,8 @@ def silent_changes(seed, is_tried, most=CHANGES_OF_A_YEAR):
     ("kind", "most"), [("general", CHANGES_OF_A_YEAR), ("lines", CHANGES_OF_A_YEAR), ("swaps", SWAPS_OF_A_YEAR)]
 )
 def test_a_key_that_changes_a_result_changes_the_paper(kind, most):
-    found = [silent_changes(seed, lambda *change: kind_of(*change) == kind, most) for seed in range(examples(200))]
+    seeds = range(max(examples(200), 17))  # among fewer years, no change of a line may happen to decide
+    found = [silent_changes(seed, lambda *change: kind_of(*change) == kind, most) for seed in seeds]
 
     assert [change for _, silent in found for change in silent] == []
     assert sum(deciding for deciding, _ in found) >= len(found) // 6

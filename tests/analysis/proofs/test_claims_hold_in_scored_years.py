@@ -58,6 +58,10 @@ def with_comparison(year, kind, tape):
     treatments = {key: tape.of(("zero", "pending")) for key in ("when_missing", "when_invalid")}
     covenant = deepcopy(year.covenant)
     covenant.pop("limits", None)
+    if covenant.get("combine") == "mean":  # beside so weighty a content, no unit could fill a mean
+        del covenant["combine"]
+        for content in covenant["contents"]:
+            content.pop("weight", None)
     covenant["measures"]["compared"] = small.COUNT
     covenant["measures"]["of_bloc"] = {"title": "Of the bloc", "from": {"bloc": kind, "of": "compared"}}
     covenant["contents"].append(small.content("9", [small.criterion(WEIGHTY, comparison(kind, tape), **treatments)]))
