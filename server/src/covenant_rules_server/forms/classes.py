@@ -133,7 +133,8 @@ def _follow_classes(awards: list[dict[str, Any]], old_ids: list[str], rows: list
     new_ids = [row.entry["id"] for row in rows]
     for award in awards:
         written = award.get("when") or []
-        for condition in [written] if isinstance(written, dict) else written:
+        conditions = [written] if isinstance(written, dict) else written
+        for condition in conditions:
             of_unit = condition["unit"] if isinstance(condition.get("unit"), dict) else condition
             named = set(as_list(of_unit.get("class")))
             is_or_better = named == set(old_ids[: len(named)])

@@ -52,7 +52,8 @@ class OtherPosts:
         return all(name in names.parts for names in by_period)
 
     def _names(self, period: str | None) -> Iterator[_Names]:
-        for each in self.covenant.period_ids if period is None else (period,):
+        periods = self.covenant.period_ids if period is None else (period,)
+        for each in periods:
             yield _names_of_other_posts(self.covenant, self.posts.get(each, ""))
 
 

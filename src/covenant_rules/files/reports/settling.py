@@ -113,10 +113,12 @@ class _Settler:
                 self._settle_exemption(f"{NOT_APPLICABLE}:{row}")
         points = [f"{AGREED if row in report.agreed else STATED}:{row}" for row in report.stated]
         for_year = [key for key in points if "@" not in key]
-        for key in points if self.posts else ():
-            self._check_post(key)
-        for key in for_year if self.covenant.periods else ():
-            self._settle_year_and_periods(key)
+        if self.posts:
+            for key in points:
+                self._check_post(key)
+        if self.covenant.periods:
+            for key in for_year:
+                self._settle_year_and_periods(key)
         # Most points cover nothing, and a person may have hundreds.
         covering = set().union(*(rows_over(self.covenant, key) for key in self.ages))
         has_exemptions = bool(self.posts or self.original.participation.lapsed)
@@ -124,10 +126,12 @@ class _Settler:
         rows.sort(key=lambda row: (row.partition("@")[0] not in self.parents, "@" not in row))
         for row in rows:
             self._settle_points(f"{AGREED if row in report.agreed else STATED}:{row}")
-        for key in points if self.covenant.jurors else ():
-            self._check_jurors(key)
-        for key in for_year if self.posts else ():
-            self._keep_to_post(key)
+        if self.covenant.jurors:
+            for key in points:
+                self._check_jurors(key)
+        if self.posts:
+            for key in for_year:
+                self._keep_to_post(key)
         return self.result
 
     # Exemptions.
