@@ -9,7 +9,7 @@ from operator import add
 
 from tests.differential.caps import FAR, both_combined, caps_of, combined, earned, limited, moved_to
 from tests.differential.rule_formulas import ZERO, rounded
-from tests.differential.shorthands import EFFECTS, effect, group_kind, inputs_of, members, single_lines
+from tests.differential.shorthands import EFFECTS, effect, group_kind, members
 
 LEFT_OUT = ("drop", "rescale", "rescale_sheet")
 
@@ -141,8 +141,8 @@ class Scorecard:
         behind.got, behind.errors, behind.pending, behind.has_zero_gap = {}, set(), False, False
         by_figures = behind.by_figures(node, stage)
         self.is_division_unknown |= behind.is_division_unknown
-        # Where there is no figure at all, a blank is missing even under `zero`.
-        if behind.pending or behind.errors or (behind.has_zero_gap and self.stands_alone(node)):
+        # Under entered points, a blank is missing even under `zero`.
+        if behind.pending or behind.errors or behind.has_zero_gap:
             lines = [line for criterion in node.get("criteria", [node]) for line in criterion["lines"]]
             self.is_division_unknown |= any(effect(line) != "award" for line in lines)
             return earned(points)
@@ -157,13 +157,6 @@ class Scorecard:
         is_cut = any(caps_of(part).keys() & {"floor", "ceiling"} for part in (node, *node.get("criteria", [])))
         shown = by_figures[3], rounded(by_figures[3], how["decimals"], how["mode"])
         return by_amounts and is_cut and agreed != "no" and Fraction(agreed) in shown
-
-    def stands_alone(self, node):
-        """Whether a part has no points inside it, and the unit has none of its figures but those of vetoes."""
-        if any(map(self.report.stated, node.get("criteria", []))):
-            return False
-        lines = single_lines(line for criterion in node.get("criteria", [node]) for line in criterion["lines"])
-        return not any(self.figures.has_any(inputs_of(line)) for line in lines if effect(line) != "veto")
 
     def by_figures(self, node, stage):
         """Return what a part earns; its points are rounded with and without bonus and penalty."""
