@@ -150,3 +150,66 @@ def test_a_divided_units_form_may_lack_the_figure_of_another_successor():
     added[0].delete_rows(added[1])
 
     assert cr.load(**parts, reports=person.saved(book)).at("final")["old"].values == {asked[2]: 8}
+
+
+FURTHER_CRITERION = """\
+      - id: "1.7"
+        title: Kỷ luật
+        points: 0
+        lines: [{id: phat, penalty: core.per_case, with: {each: 1}, from: {count: vu}}]
+"""
+CORRECTED = (
+    COVENANT.replace("when_invalid: zero", "when_invalid: zero, not_applicable: full")
+    + FURTHER_CRITERION
+    + "corrects: {appraised: final}\n"
+)
+DECISIONS = {
+    "waiver:phat": "Hội đồng",
+    "not_applicable:1.1": "có",
+    "invalid:ho_so": "có",
+    "agreed:1.1": 30,
+    "points:1.3": 7,
+}
+
+
+def prefilled_correction(folder, key):
+    """Write a year whose first stage has a decision, and return the opened form of its correction."""
+    (folder / "reports").mkdir()
+    (folder / "covenant.yaml").write_text(CORRECTED, "utf-8")
+    (folder / "registrations.yaml").write_text(REGISTRATIONS, "utf-8")
+    rows = f"unit,measure,value,note\na,ho_so,90,\na,{key},{DECISIONS[key]},Họp cụm\n"
+    (folder / "reports" / "first.csv").write_text(rows, "utf-8")
+    return person.opened(form(cr.load(folder), unit="a", stage="appraised", prefill="final"))
+
+
+def corrected_report(folder, book):
+    book.save(folder / "reports" / "second.xlsx")
+    return cr.load(folder).at("appraised")["a"]
+
+
+def decisions_in(report):
+    return [*report.waivers, *report.not_applicable, *report.invalid, *report.stated]
+
+
+@pytest.mark.parametrize("keeps_reason", [False, True])
+@pytest.mark.parametrize("key", DECISIONS)
+def test_clearing_a_prefilled_decision_withdraws_it(key, keeps_reason, tmp_path):
+    book = prefilled_correction(tmp_path, key)
+    assert decisions_in(corrected_report(tmp_path, book)) == [key.partition(":")[2]]
+
+    person.cell(book, key).value = None
+    if not keeps_reason:
+        person.cell(book, key, person.NOTE).value = None
+    report = corrected_report(tmp_path, book)
+
+    assert decisions_in(report) == []
+    assert report.values == {"ho_so": 90}
+
+
+def test_cleared_points_may_be_entered_anew_in_the_usual_row(tmp_path):
+    book = prefilled_correction(tmp_path, "agreed:1.1")
+    person.cell(book, "agreed:1.1").value = None
+    person.cell(book, "points:1.1").value = 25
+    person.cell(book, "points:1.1", person.NOTE).value = "Họp lại"
+
+    assert corrected_report(tmp_path, book).stated == {"1.1": 25}

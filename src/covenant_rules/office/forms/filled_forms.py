@@ -8,6 +8,7 @@ from __future__ import annotations
 
 import re
 from collections.abc import Iterator, Mapping, Sequence
+from functools import cached_property
 from itertools import islice
 
 from attrs import define, evolve, field, frozen
@@ -17,6 +18,7 @@ from covenant_rules.files.links.structuring import YEAR
 from covenant_rules.files.reports.form_layout import (
     CHOICES,
     COLUMNS,
+    NO,
     PRINTED_COLUMN_COUNT,
     REMARK_KEY_PREFIX,
     Kind,
@@ -44,6 +46,9 @@ from covenant_rules.text.language import Language, Text
 PASSPORT = "covenant-rules"  # the name of the hidden sheet
 PASSPORT_TITLE = "covenant-rules form"  # in its first cell
 VERSION = "2"
+PREFILLED = (
+    "prefilled"  # begins a line of the passport, before the owner and the key of a special row
+)
 
 # The first row of every sheet of a form is hidden and names its columns, wherever they are moved.
 COLUMN_NAME_PREFIX = "cr:"
@@ -244,6 +249,13 @@ class FilledForm:
         """Whether the covenant and the registrations are still those that it was made from."""
         return self.passport.digest == self.bloc.covenant.digest
 
+    @cached_property
+    def prefilled(self) -> set[Key]:
+        """The special rows, such as waivers, that were filled in when the form was made."""
+        sheet = self.passport_sheet
+        lines = (line for line in sheet.values if sheet.text(line, 1) == PREFILLED)
+        return {(sheet.text(line, 2), sheet.text(line, 3)) for line in lines}
+
     def take_worksheets(self, grids: Sequence[Grid]) -> None:
         """Collect the rows of all pages, take the tasks from the other sheets, and check the captions."""
         # The pages come first, since their rows tell whose form it is, which the sheet of tasks needs.
@@ -401,6 +413,10 @@ class FilledForm:
         note = join_note_and_evidence(row.text(NOTE), row.text(EVIDENCE))
         is_blank = row.is_blank(VALUE)
         is_reason_only = bool(note) and is_blank
+        # Who clears a decision that the form showed takes it back. A blank cell would inherit it again.
+        if is_blank and not problems and (unit, row.text(KEY)) in self.prefilled:
+            self._add_cell(unit, key, row, VALUE, "", meant=NO)
+            return
         # An exemption or a rejection is answered from a list, with its own word or with no.
         if kind in CHOICES and not row.problem(VALUE):
             box = row[VALUE]
@@ -424,8 +440,11 @@ class FilledForm:
         else:
             self._add_cell(unit, key, row, VALUE, note)
 
-    def _add_cell(self, unit: str, key: str, row: FilledRow, column_name: str, note: str) -> None:
+    def _add_cell(
+        self, unit: str, key: str, row: FilledRow, column_name: str, note: str, meant: str = ""
+    ) -> None:
+        """Add the value in a column of *row*, or what its blank cell is *meant* to say."""
         column = row.columns[column_name]
-        value = row.grid.value(row.number, column)
+        value = meant or row.grid.value(row.number, column)
         stage = self.passport.stage
         self.cells.append(Cell(unit, stage, key, value, note, row.origin, row.number, column))
