@@ -26,7 +26,7 @@ from covenant_rules.columns.reading.spellings import (
     one_spelling,
     with_namesakes,
 )
-from covenant_rules.files.reports.consistency import TWO_BLOCS
+from covenant_rules.files.reports.drafts import TWO_BLOCS
 from covenant_rules.files.tabular.cells import BLOC, UNIT
 from covenant_rules.text.diagnostics import Diagnostic, diagnostic
 from covenant_rules.text.language import word

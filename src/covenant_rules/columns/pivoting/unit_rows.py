@@ -18,8 +18,7 @@ from covenant_rules.columns.pivoting.owners import (
 from covenant_rules.columns.reading.cells import BadCell
 from covenant_rules.columns.reading.periods import PERIOD_ID
 from covenant_rules.columns.reading.sources import ROW
-from covenant_rules.files.reports.consistency import TWO_BLOCS
-from covenant_rules.files.reports.drafts import BLANK_UNIT
+from covenant_rules.files.reports.drafts import BLANK_UNIT, TWO_BLOCS
 from covenant_rules.files.tabular.cells import BLOC, MEASURE, UNIT
 from covenant_rules.text.diagnostics import diagnostic
 
