@@ -18,7 +18,7 @@ from tests.support.refusals import opened
 
 import covenant_rules as cr
 from covenant_rules.files.loader import load
-from covenant_rules.files.tabular.frame_reader import to_python_scalar
+from covenant_rules.files.tabular.grid import to_python_scalar
 from covenant_rules.text.diagnostics import CovenantError
 
 SHEET = """\

@@ -50,8 +50,8 @@ from covenant_rules.files.tabular.frame_reader import (
     has_columns,
     is_mixed,
     normalise_frame,
-    to_python_scalar,
 )
+from covenant_rules.files.tabular.grid import to_python_scalar
 from covenant_rules.files.tabular.labels import PERSON, column_role
 from covenant_rules.files.tabular.limits import MAX_CELLS
 from covenant_rules.files.tabular.row_objects import NAMELESS_ROW

@@ -11,9 +11,11 @@ from decimal import ROUND_HALF_UP, Decimal, localcontext
 from fractions import Fraction
 from functools import cached_property, lru_cache
 from pathlib import PurePath
+from typing import Any
 
 from attrs import field, frozen
 
+from covenant_rules.formula.computed_numbers import is_huge_decimal
 from covenant_rules.text.diagnostics import (
     Diagnostic,
     ReportError,
@@ -274,3 +276,25 @@ class Grid:
 @lru_cache(maxsize=256)
 def _file_name(path: str) -> str:
     return PurePath(path).name
+
+
+def to_python_scalar(value: Any) -> Any:
+    """Return a scalar of numpy as Python's own value, and None for a masked one or the `NA` and `NaT` of pandas.
+
+    NaN stays: it may be a failed sum. A huge `Decimal` becomes text, which is refused at its row.
+    """
+    if type(value) in (str, int, float):
+        return value
+    # Text gets here only as a subclass, such as numpy's, and becomes an ordinary `str`.
+    if isinstance(value, str) or is_huge_decimal(value):
+        return key_text(value)
+    if type(value).__name__ in ("NAType", "NaTType", "MaskedConstant"):
+        return None
+    is_numpy_scalar = getattr(value, "ndim", None) == 0
+    if not is_numpy_scalar:
+        return value
+    if value.dtype.kind == "f":
+        return float(str(value))  # through text, a 32-bit 90.1 does not become 90.0999984741211
+    if value.dtype.kind == "M":  # a time in nanoseconds would become an integer
+        return value.astype("M8[us]").item()
+    return value.item()
