@@ -14,7 +14,7 @@ from typing import NamedTuple
 from attrs import frozen
 
 from covenant_rules.awards.facts import MAYBE, YES, Facts
-from covenant_rules.compiled.links import Links
+from covenant_rules.compiled.bloc import Links
 from covenant_rules.formula.interval import Interval
 from covenant_rules.model.policy import ALL, Order, Policy, Quota
 from covenant_rules.text.semantics import undone

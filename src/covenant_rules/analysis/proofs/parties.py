@@ -12,9 +12,9 @@ from functools import cached_property
 
 from attrs import evolve, frozen
 
-from covenant_rules.compiled.bloc import BUILT_IN_MEASURES, Bloc, Registration, Report
+from covenant_rules.compiled.bloc import BUILT_IN_MEASURES, Bloc, Links, Registration, Report
 from covenant_rules.compiled.covenant import Covenant
-from covenant_rules.compiled.links import LinkedValue, Links
+from covenant_rules.compiled.links import LinkedValue
 from covenant_rules.compiled.switches import Role
 from covenant_rules.evaluation import ANY_UNIT
 from covenant_rules.scoring.evidence import UnitEvidence, evidence_of

@@ -6,8 +6,8 @@ from collections.abc import Mapping
 
 from attrs import evolve
 
-from covenant_rules.compiled.bloc import Bloc, Registration
-from covenant_rules.compiled.links import Extract, Links
+from covenant_rules.compiled.bloc import Bloc, Links, Registration
+from covenant_rules.compiled.links import Extract
 from covenant_rules.compiler.documents.in_memory import to_yaml_text
 from covenant_rules.compiler.documents.problems import Document, Problems
 from covenant_rules.compiler.documents.yaml_parser import MAX_UNIT_VALUES

@@ -14,8 +14,8 @@ from typing import NamedTuple
 from attrs import evolve, field, frozen
 
 from covenant_rules.awards.conclude import Conclusions, apply_policy
-from covenant_rules.compiled.bloc import Bloc
-from covenant_rules.compiled.links import Extract, Figures, Links
+from covenant_rules.compiled.bloc import Bloc, Links
+from covenant_rules.compiled.links import Extract, Figures
 from covenant_rules.compiler.documents.problems import Places, Problems
 from covenant_rules.files.links.builder import (
     check_names,

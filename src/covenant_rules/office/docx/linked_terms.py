@@ -11,7 +11,7 @@ from collections.abc import Iterable, Iterator
 
 from attrs import evolve, frozen
 
-from covenant_rules.compiled.links import Links
+from covenant_rules.compiled.bloc import Links
 from covenant_rules.compiled.printed_numbers import format_band, format_number
 from covenant_rules.compiled.titles import item_title, measure_title, title_with_period
 from covenant_rules.files.links.group_names import group_names

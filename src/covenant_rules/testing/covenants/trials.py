@@ -21,9 +21,8 @@ from covenant_rules.analysis.proofs.parties import Party, settled_links
 from covenant_rules.analysis.proofs.prover import Prover
 from covenant_rules.analysis.proofs.reports import Reports
 from covenant_rules.analysis.proofs.space import step_to_try
-from covenant_rules.compiled.bloc import Bloc
+from covenant_rules.compiled.bloc import Bloc, Links
 from covenant_rules.compiled.covenant import Covenant
-from covenant_rules.compiled.links import Links
 from covenant_rules.compiled.switches import Role
 from covenant_rules.evaluation import with_figures
 from covenant_rules.formula.quantity import Quantity
