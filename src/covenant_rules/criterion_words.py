@@ -4,13 +4,12 @@ from __future__ import annotations
 
 from covenant_rules import model
 from covenant_rules.compiled.bloc import Bloc, Registration, fill, unknown_unit_error
-from covenant_rules.compiled.covenant import Effect
+from covenant_rules.compiled.covenant import Effect, criteria_of
 from covenant_rules.compiled.targets import targets_of
 from covenant_rules.compiler.ready_targets import describe_indicator
 from covenant_rules.files.recent import load_covenant
 from covenant_rules.rules.ready import Ready
 from covenant_rules.rules.registry import registry_for
-from covenant_rules.scoring.subtotals import criteria_of
 from covenant_rules.text.arguments import require_type
 from covenant_rules.text.diagnostics import ReportError, UnknownUnitError, diagnostic, did_you_mean
 from covenant_rules.text.language import Language, say

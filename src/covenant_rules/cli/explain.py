@@ -27,6 +27,7 @@ from covenant_rules.cli.screen import (
     write,
 )
 from covenant_rules.compiled.bloc import Bloc, resolve_title_to_id, unknown_unit_error
+from covenant_rules.compiled.covenant import criteria_of
 from covenant_rules.files.office import find_office_file, read_office
 from covenant_rules.files.year_files import Files
 from covenant_rules.formula.quantity import number_from_text
@@ -43,7 +44,6 @@ from covenant_rules.output.wording.advice import (
 from covenant_rules.output.wording.ties import ties_by_unit
 from covenant_rules.scoring.score import score
 from covenant_rules.scoring.standing import Standings
-from covenant_rules.scoring.subtotals import criteria_of
 from covenant_rules.text.diagnostics import ReportError, diagnostic, did_you_mean
 from covenant_rules.text.language import Language, word
 

@@ -5,19 +5,8 @@ from __future__ import annotations
 from typing import TYPE_CHECKING
 
 if TYPE_CHECKING:
-    from covenant_rules.compiled.covenant import Covenant, Criterion
     from covenant_rules.formula.interval import Interval
     from covenant_rules.scoring.scorecard import Scorecard
-
-
-def criteria_of(covenant: Covenant, node: str) -> list[Criterion]:
-    """Return the criteria under a content or a heading, or the criterion itself; none for an unknown id."""
-    return [
-        criterion
-        for content in covenant.contents
-        for criterion in content.criteria
-        if node in (content.id, criterion.id, *(heading.id for heading in criterion.headings))
-    ]
 
 
 def subtotals(card: Scorecard) -> dict[str, Interval]:
