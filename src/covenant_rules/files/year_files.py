@@ -16,7 +16,7 @@ from covenant_rules.text.frozen import FrozenDict
 from covenant_rules.text.language import word
 
 if TYPE_CHECKING:
-    from covenant_rules.files.links.sources import Visited
+    from covenant_rules.files.links.visited import Visited
 
 
 COVENANT = "covenant.yaml"
