@@ -7,7 +7,7 @@ from collections.abc import Mapping
 from attrs import evolve
 
 from covenant_rules.compiled.bloc import Bloc, Links, Registration
-from covenant_rules.compiled.links import Extract
+from covenant_rules.compiled.links import Extract, column_key
 from covenant_rules.compiler.documents.in_memory import to_yaml_text
 from covenant_rules.compiler.documents.problems import Document, Problems
 from covenant_rules.compiler.documents.yaml_parser import MAX_UNIT_VALUES
@@ -21,7 +21,6 @@ from covenant_rules.files.links.movements import movements_during
 from covenant_rules.files.links.sources import NOT_GIVEN, SourceFinder
 from covenant_rules.files.links.structuring import (
     ALL_UNITS,
-    column_key,
     links_of,
     named_sources,
     own_links,

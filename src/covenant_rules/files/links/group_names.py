@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections import Counter
 
 from covenant_rules.compiled.bloc import Bloc
-from covenant_rules.files.links.structuring import column_key
+from covenant_rules.compiled.links import column_key
 from covenant_rules.model.links import Take
 from covenant_rules.text.language import Text, word
 

@@ -13,15 +13,9 @@ from fractions import Fraction
 from covenant_rules.compiled.baselines import BASELINE_SUFFIX, has_own_time_span
 from covenant_rules.compiled.bloc import Bloc, all_measures_of
 from covenant_rules.compiled.covenant import Covenant
-from covenant_rules.compiled.links import Extract, ResultColumn
+from covenant_rules.compiled.links import Extract, ResultColumn, column_key
 from covenant_rules.compiler.documents.problems import PathKey, Problems
-from covenant_rules.files.links.structuring import (
-    EACH_PERIOD,
-    LAST_YEAR,
-    YEAR,
-    column_key,
-    links_of,
-)
+from covenant_rules.files.links.structuring import EACH_PERIOD, LAST_YEAR, YEAR, links_of
 from covenant_rules.formula.quantity import Measure, Unit, declared_title
 from covenant_rules.formula.units_of_measure import money_unit, title_scale
 from covenant_rules.model.links import Link, Links, Over, Take

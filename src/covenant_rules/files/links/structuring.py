@@ -7,7 +7,6 @@ from collections.abc import Iterator
 from attrs import evolve
 from cattrs import Converter
 
-from covenant_rules.compiled.switches import id_at_period
 from covenant_rules.compiler.documents.problems import PathKey
 from covenant_rules.compiler.policy.structuring import register_awards_hooks
 from covenant_rules.compiler.structuring import text_of
@@ -34,15 +33,6 @@ def named_sources(shape: Links) -> Iterator[tuple[PathKey, str]]:
     yield from ((("earlier",), name) for name in shape.earlier)
     for path, link in links_of(shape):
         yield from (((*path, "from"), name) for name in link.from_)
-
-
-def column_key(link: Link) -> str:
-    """Return the key of the result that *link* asks of a source. Records hold it, so it must not change.
-
-    >>> column_key(Link(from_="last-year", take="figure", of="revenue", period="h1"))
-    'figure:revenue:@h1'
-    """
-    return id_at_period(f"{link.take}:{','.join(link.of)}:{link.among or ''}", link.period)
 
 
 def own_links(shape: Links) -> Links:

@@ -12,10 +12,11 @@ from collections.abc import Iterable, Iterator
 from attrs import evolve, frozen
 
 from covenant_rules.compiled.bloc import Links
+from covenant_rules.compiled.links import column_key
 from covenant_rules.compiled.printed_numbers import format_band, format_number
 from covenant_rules.compiled.titles import item_title, measure_title, title_with_period
 from covenant_rules.files.links.group_names import group_names
-from covenant_rules.files.links.structuring import ALL_UNITS, EACH_PERIOD, column_key
+from covenant_rules.files.links.structuring import ALL_UNITS, EACH_PERIOD
 from covenant_rules.formula.quantity import ANY
 from covenant_rules.model import links as shapes
 from covenant_rules.office.docx.year import Year
