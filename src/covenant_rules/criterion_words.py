@@ -2,12 +2,13 @@
 
 from __future__ import annotations
 
-from covenant_rules import model
 from covenant_rules.compiled.bloc import Bloc, Registration, fill, unknown_unit_error
 from covenant_rules.compiled.covenant import Effect, criteria_of
 from covenant_rules.compiled.targets import targets_of
 from covenant_rules.compiler.ready_targets import describe_indicator
 from covenant_rules.files.recent import load_covenant
+from covenant_rules.model import covenant as shapes
+from covenant_rules.model.policy import AwardRule, ClassRule
 from covenant_rules.rules.ready import Ready
 from covenant_rules.rules.registry import registry_for
 from covenant_rules.text.arguments import require_type
@@ -21,7 +22,7 @@ from covenant_rules.wording.targets import TargetDescription, describe_target
 
 
 def rule_in_words(
-    bloc: Bloc | model.Covenant,
+    bloc: Bloc | shapes.Covenant,
     criterion: UnitKey,
     *,
     unit: UnitKey | None = None,
@@ -43,7 +44,7 @@ def rule_in_words(
     >>> "2 points" in cr.rule_in_words(covenant, "late", language="en")
     True
     """
-    if isinstance(bloc, model.Covenant):
+    if isinstance(bloc, shapes.Covenant):
         bloc = load_covenant(bloc, None)
     if isinstance(criterion, UnitKey):  # any id may also come as a number, a UUID or an enum
         criterion = key_text(criterion)
@@ -92,7 +93,7 @@ def _method_in_words(method: Method, language: Language, *, is_for_unit: bool) -
 
 
 def describe_targets(
-    subject: Bloc | model.Covenant | Ready, *, unit: UnitKey | None = None
+    subject: Bloc | shapes.Covenant | Ready, *, unit: UnitKey | None = None
 ) -> tuple[TargetDescription, ...]:
     """Return the figure, unit, direction and period of each target, to show where somebody types it.
 
@@ -110,10 +111,10 @@ def describe_targets(
         if unit is not None:
             raise TypeError("a ready criterion has no units; pass a bloc, or leave out `unit`")
         # This made-up criterion only serves to find the registry that has the sector's rules.
-        criterion = model.Criterion("1", subject.title, 1, use=subject)
+        criterion = shapes.Criterion("1", subject.title, 1, use=subject)
         description = describe_indicator(subject, registry_for(criterion, given=None))
         return () if description is None else (description,)
-    if isinstance(subject, model.Covenant):
+    if isinstance(subject, shapes.Covenant):
         subject = load_covenant(subject, None)
     require_type(subject, Bloc, "subject")
     covenant = subject.covenant
@@ -123,7 +124,7 @@ def describe_targets(
     return tuple(describe_target(target, covenant) for target in targets)
 
 
-def _terms_of(bloc: Bloc, rule: model.ClassRule | model.AwardRule, language: Language) -> str:
+def _terms_of(bloc: Bloc, rule: ClassRule | AwardRule, language: Language) -> str:
     """Return the terms of a class or an award, one sentence to a line, as the printed covenant words them."""
     # A program that only words criteria should not wait for these.
     from covenant_rules.awards.terms import PolicyTerms  # noqa: PLC0415

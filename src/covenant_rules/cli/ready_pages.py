@@ -11,13 +11,13 @@ from collections.abc import Iterator, Mapping
 from datetime import date
 from fractions import Fraction
 
-from covenant_rules import model
 from covenant_rules.compiled.covenant import Covenant
 from covenant_rules.compiler.documents.in_memory import to_yaml_text
 from covenant_rules.compiler.lone_criterion import single_criterion_covenant
 from covenant_rules.compiler.ready_targets import describe_indicator
 from covenant_rules.files.loader import load
 from covenant_rules.formula.quantity import Unit
+from covenant_rules.model import covenant as shapes
 from covenant_rules.rules import indicators
 from covenant_rules.rules.ready import (
     Kind,
@@ -99,7 +99,7 @@ def _covenant_of(
     ready: Ready, points: Fraction, settings: Mapping[str, object] | None, registry: Registry
 ) -> Covenant | None:
     """Return a compiled covenant with *ready* as its only criterion; None if that has errors."""
-    criterion = model.Criterion("1", ready.title, points, use=ready, with_=settings)
+    criterion = shapes.Criterion("1", ready.title, points, use=ready, with_=settings)
     try:
         return load(single_criterion_covenant(criterion, {}, registry), registry=registry).covenant
     except CovenantError:  # the conformance kit tells its author

@@ -9,12 +9,12 @@ from importlib.resources import files
 
 from attrs import frozen
 
-from covenant_rules import model
 from covenant_rules.compiled.covenant import Effect
 from covenant_rules.compiler.documents.in_memory import to_yaml_text
 from covenant_rules.compiler.listed_criteria import covenant_of
 from covenant_rules.criterion_words import rule_in_words
 from covenant_rules.files.conversion import read
+from covenant_rules.model import covenant as shapes
 from covenant_rules.rules.editions import stable_rule_name
 from covenant_rules.rules.rule import Rule
 from covenant_rules.text.language import Language, Text, number_text, say
@@ -84,9 +84,9 @@ class RuleExample:
 
     def words(self, language: Language) -> list[str]:
         """Return the lines that a covenant prints for this YAML."""
-        criterion = read(model.Criterion, "\n".join(self._criterion_yaml(language)).encode())
+        criterion = read(shapes.Criterion, "\n".join(self._criterion_yaml(language)).encode())
         measures = {
-            name: read(model.Measure, measure.yaml(language).encode())
+            name: read(shapes.Measure, measure.yaml(language).encode())
             for name, measure in self.measures.items()
         }
         covenant = covenant_of(self.rule.title, [criterion], measures=measures)

@@ -15,7 +15,6 @@ from typing import Any
 
 from attrs import astuple, evolve, has
 
-from covenant_rules import model
 from covenant_rules.compiled.bloc import BUILT_IN_MEASURES
 from covenant_rules.compiled.covenant import Effect
 from covenant_rules.compiler.covenant.nesting import scored_criteria
@@ -29,6 +28,7 @@ from covenant_rules.formula.quantity import (
     intersect_quantities,
 )
 from covenant_rules.formula.rounding import RoundingMode, round_exact
+from covenant_rules.model import covenant as shapes
 from covenant_rules.model.plain_converters import to_plain
 from covenant_rules.model.terms import REGISTERED, Combine
 from covenant_rules.model.values import Scalar, python_values
@@ -45,19 +45,19 @@ _RATE = Quantity(Unit.PERCENT, low=0, decimals=None)
 _LONG_WORD = re.compile(r"[A-Za-z]{4,}")
 
 
-def measure_for(name: str, quantity: Quantity) -> model.Measure:
+def measure_for(name: str, quantity: Quantity) -> shapes.Measure:
     """Return a measure with the values of *quantity*; an open end gets a limit beyond any figure."""
     if quantity.unit is Unit.DATE:
         days = intersect_quantities(_DAYS, quantity) or _DAYS
-        return model.Measure(name, Unit.DATE, low=_day(days.low), high=_day(days.high))
+        return shapes.Measure(name, Unit.DATE, low=_day(days.low), high=_day(days.high))
     if quantity.unit in UNITS_IN_WORDS:
-        return model.Measure(name, quantity.unit, names=quantity.names)
+        return shapes.Measure(name, quantity.unit, names=quantity.names)
     unit = quantity.unit
     low = quantity.low
     if unit is Unit.ANY:  # the rule takes any unit, but a measure must have one
         unit = Unit.NUMBER
         low = low or Fraction(0)
-    return model.Measure(
+    return shapes.Measure(
         name,
         unit,
         low=-UNBOUNDED_FIGURE if low is None else low,
@@ -70,14 +70,14 @@ def _day(number: Fraction | None) -> date | None:
     return None if number is None else date.fromordinal(int(number))
 
 
-def with_reported_settings(covenant: model.Covenant, registry: Registry) -> model.Covenant:
+def with_reported_settings(covenant: shapes.Covenant, registry: Registry) -> shapes.Covenant:
     """Return *covenant* with a measure for each setting, such as `{"from": "planned"}`, that names a new figure.
 
     Nothing is added while a declared measure is read by nothing, since the new name may be its misspelling.
     """
     declared = covenant.measures or {}
-    criteria: dict[str, model.Criterion] = {}
-    added: dict[str, model.Measure] = {}
+    criteria: dict[str, shapes.Criterion] = {}
+    added: dict[str, shapes.Measure] = {}
     for content in covenant.contents:
         for nested in scored_criteria(content, path=()):
             criterion = nested.shape
@@ -118,8 +118,8 @@ def _lacks_a_letter(name: str, other: str) -> bool:
 
 
 def _resolve_like(
-    criterion: model.Criterion, earlier: Mapping[str, model.Criterion]
-) -> model.Criterion:
+    criterion: shapes.Criterion, earlier: Mapping[str, shapes.Criterion]
+) -> shapes.Criterion:
     """Return the earlier criterion that *criterion* is `like`, with the settings of *criterion*; else itself."""
     if criterion.like is None or key_text(criterion.like) not in earlier:
         return criterion
@@ -127,7 +127,7 @@ def _resolve_like(
 
 
 def _named_figures(
-    leaf: model.Criterion | model.Line, measures: Mapping[str, model.Measure], registry: Registry
+    leaf: shapes.Criterion | shapes.Line, measures: Mapping[str, shapes.Measure], registry: Registry
 ) -> Iterator[tuple[str, Quantity]]:
     """Yield the figure in each setting `{"from": NAME}` of *leaf* or its lines, with the values that it may take."""
     for line in _lines_of(leaf):
@@ -145,20 +145,20 @@ def _named_figures(
                     yield name, quantity
 
 
-def _lines_of(leaf: model.Criterion | model.Line) -> Iterator[model.Line]:
+def _lines_of(leaf: shapes.Criterion | shapes.Line) -> Iterator[shapes.Line]:
     for group in ("lines", *Combine):
         yield from getattr(leaf, group, None) or ()
 
 
 def _setting_quantity(
-    leaf: model.Criterion | model.Line,
+    leaf: shapes.Criterion | shapes.Line,
     setting: str,
-    measures: Mapping[str, model.Measure],
+    measures: Mapping[str, shapes.Measure],
     registry: Registry,
 ) -> Quantity | None:
     """Return the values that a *setting* may take, or None where only loading can tell them."""
     # Find the rule. A ready criterion or an indicator names none, and is answered in its own way.
-    if isinstance(leaf, model.Line):  # its rule stands under `award`, `bonus`, `penalty` or `veto`
+    if isinstance(leaf, shapes.Line):  # its rule stands under `award`, `bonus`, `penalty` or `veto`
         rule_name = next(filter(None, (getattr(leaf, effect) for effect in Effect)), None)
     elif isinstance(leaf.use, str):
         return _ready_quantity(registry.ready(leaf.use), setting, measures, registry)
@@ -180,13 +180,13 @@ def _setting_quantity(
 
 
 def _ready_quantity(
-    ready: Ready, setting: str, measures: Mapping[str, model.Measure], registry: Registry
+    ready: Ready, setting: str, measures: Mapping[str, shapes.Measure], registry: Registry
 ) -> Quantity | None:
     """Return the values of a ready criterion's *setting*: those of its own rule, or else of its indicator."""
     for line in ready.definition.get("lines", ()):
         for parameter, value in line.get("with", {}).items():
             if value == f"${setting}" and "award" in line:  # its placeholder, in a scoring line
-                award = model.Line(award=line["award"], from_=line.get("from"))
+                award = shapes.Line(award=line["award"], from_=line.get("from"))
                 return _setting_quantity(award, parameter, measures, registry)
     indicator = indicator_of(ready)
     if indicator is None or setting != TARGET:
@@ -195,7 +195,7 @@ def _ready_quantity(
 
 
 def _narrowed_to_source(
-    allowed: Quantity, source: Any, measures: Mapping[str, model.Measure], registry: Registry
+    allowed: Quantity, source: Any, measures: Mapping[str, shapes.Measure], registry: Registry
 ) -> Quantity | None:
     """Return the values that are *allowed* for a setting and that the figure *source* can have too, or None."""
     result = _source_quantity(python_values(to_plain(source)), measures, registry)
@@ -208,7 +208,7 @@ def _narrowed_to_source(
 
 
 def _source_quantity(
-    source: object, measures: Mapping[str, model.Measure], registry: Registry
+    source: object, measures: Mapping[str, shapes.Measure], registry: Registry
 ) -> Quantity | None:
     """Return the values of a reported figure or of a rate; None for what is computed in another way."""
     if not isinstance(source, str):
@@ -217,7 +217,7 @@ def _source_quantity(
         of_sector = registry.measure(source)
         return None if of_sector is None else of_sector.quantity
     measure: object = measures[source]  # it may be a dict in the shape of the YAML
-    if not isinstance(measure, model.Measure):
+    if not isinstance(measure, shapes.Measure):
         return None
     if _is_rate(measure.from_):
         return _RATE

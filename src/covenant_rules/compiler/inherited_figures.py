@@ -10,9 +10,9 @@ from collections.abc import Iterable, Iterator, Mapping
 
 from attrs import evolve
 
-from covenant_rules import model
 from covenant_rules.compiler.covenant.figure_titles import implied_title
 from covenant_rules.compiler.lone_criterion import GROUPS, Declarer
+from covenant_rules.model import covenant as shapes
 from covenant_rules.model.values import python_values
 from covenant_rules.text.diagnostics import SpecError, diagnostic
 from covenant_rules.text.names import key_text
@@ -21,7 +21,7 @@ INHERITED_FIGURE = "E280"
 
 
 def refuse_inherited_figures(
-    criteria: Iterable[model.Criterion], given: Mapping[str, model.Measure], declarer: Declarer
+    criteria: Iterable[shapes.Criterion], given: Mapping[str, shapes.Measure], declarer: Declarer
 ) -> None:
     """Refuse a criterion whose *given* measure is just what an earlier call made for another, which still reads it.
 
@@ -59,7 +59,7 @@ def refuse_inherited_figures(
                 )
 
 
-def _figures_named_by(item: model.Criterion | model.Line) -> Iterator[str]:
+def _figures_named_by(item: shapes.Criterion | shapes.Line) -> Iterator[str]:
     if isinstance(item.from_, Mapping):
         sources = map(python_values, item.from_.values())
         yield from (source for source in sources if isinstance(source, str))

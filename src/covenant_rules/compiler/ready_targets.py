@@ -4,12 +4,12 @@ from __future__ import annotations
 
 from functools import lru_cache
 
-from covenant_rules import model
 from covenant_rules.compiled.targets import targets_of
 from covenant_rules.compiler.covenant.builder import build_covenant
 from covenant_rules.compiler.covenant.scope import LineScope
 from covenant_rules.compiler.documents.problems import Places, Problems
 from covenant_rules.compiler.lone_criterion import on_usual_terms
+from covenant_rules.model import covenant as shapes
 from covenant_rules.model.plain_converters import to_plain
 from covenant_rules.model.terms import REGISTERED
 from covenant_rules.rules.indicators import TARGET, TARGET_MET_RULE
@@ -25,7 +25,7 @@ def describe_indicator(ready: Ready, registry: Registry) -> TargetDescription | 
     if indicator is None:
         return None
     # Only a compiled line can be described, so the indicator is put into a covenant of one criterion.
-    criterion = model.Criterion(
+    criterion = shapes.Criterion(
         "1",
         ready.title,
         1,
@@ -33,7 +33,7 @@ def describe_indicator(ready: Ready, registry: Registry) -> TargetDescription | 
         with_={TARGET: to_plain(REGISTERED), "better": to_plain(indicator.better)},
         from_={"actual": to_plain(indicator.figure)},
     )
-    shape = on_usual_terms(ready.title, [model.Content("_", ready.title, 1, [criterion])], {}, {})
+    shape = on_usual_terms(ready.title, [shapes.Content("_", ready.title, 1, [criterion])], {}, {})
     scope = LineScope(registry, Problems(Places(ready.id, ())), when_missing=shape.when_missing)
     covenant = build_covenant(shape, scope)
     if covenant is None:

@@ -18,7 +18,6 @@ from weakref import WeakValueDictionary
 
 from attrs import define, field, frozen
 
-from covenant_rules import model
 from covenant_rules.compiled.bloc import Bloc
 from covenant_rules.compiled.covenant import rules_of
 from covenant_rules.compiler.documents.value_keys import value_key
@@ -27,6 +26,7 @@ from covenant_rules.files.changed_files import FileHashes
 from covenant_rules.files.compiled_definition import RECENT_DEFINITIONS
 from covenant_rules.files.loader import load
 from covenant_rules.files.year_files import Files, is_workbook
+from covenant_rules.model import covenant as shapes
 from covenant_rules.model.converters import ExactNumber
 from covenant_rules.rules.lazy import surroundings_of
 from covenant_rules.rules.ready import Ready
@@ -42,7 +42,7 @@ def load_criterion(
     criterion: Any,
     points: ExactNumber | None,
     settings: Mapping[str, object] | None,
-    measures: Mapping[str, model.Measure] | None,
+    measures: Mapping[str, shapes.Measure] | None,
     registry: Registry | None,
 ) -> Bloc:
     """Return a bloc whose covenant has *criterion* alone; a ready one takes *points* and *settings*."""
@@ -55,10 +55,10 @@ def load_criterion(
 
 
 def _load_criterion(
-    criterion: model.Criterion | Ready,
+    criterion: shapes.Criterion | Ready,
     points: ExactNumber | None,
     settings: Mapping[str, object] | None,
-    measures: Mapping[str, model.Measure] | None,
+    measures: Mapping[str, shapes.Measure] | None,
     registry: Registry | None,
 ) -> Bloc:
     """Load a covenant that has only *criterion*; a ready one is first given its *points* and *settings*."""
@@ -69,7 +69,7 @@ def _load_criterion(
             raise TypeError(
                 f"the source of `{criterion.id}` gives no points; pass them, as `points=10`"
             )
-        criterion = model.Criterion("1", criterion.title, points, use=criterion, with_=settings)
+        criterion = shapes.Criterion("1", criterion.title, points, use=criterion, with_=settings)
     return load(single_criterion_covenant(criterion, measures or {}, registry), registry=registry)
 
 

@@ -10,7 +10,6 @@ from typing import Any
 
 from attrs import field, frozen
 
-from covenant_rules import model
 from covenant_rules.analysis.proofs.prover import Prover
 from covenant_rules.analysis.proofs.results import Answer, Question, Reported, Verdict, Witness
 from covenant_rules.analysis.proofs.solver import Solver
@@ -20,12 +19,13 @@ from covenant_rules.compiled.covenant import Covenant
 from covenant_rules.files.loader import load
 from covenant_rules.formula.interval import Interval, greatest, least
 from covenant_rules.formula.quantity import Exact, exact_as_written
+from covenant_rules.model import covenant as shapes
 from covenant_rules.rules.ready import Ready
 from covenant_rules.rules.registry import Registry
 from covenant_rules.text.diagnostics import importing_extra
 from covenant_rules.text.language import Language, exact_text
 
-Provable = Bloc | Covenant | model.Covenant | Ready | Mapping[str, object] | str | PathLike[str]
+Provable = Bloc | Covenant | shapes.Covenant | Ready | Mapping[str, object] | str | PathLike[str]
 
 
 @frozen(repr=False)

@@ -14,7 +14,6 @@ from os import PathLike
 from hypothesis import HealthCheck, Phase, given, settings
 from hypothesis import strategies as st
 
-from covenant_rules import model
 from covenant_rules.analysis.proofs.opening import TABLE_OUT_OF_ORDER
 from covenant_rules.analysis.proofs.proof import limits_as_interval, load_as_bloc
 from covenant_rules.analysis.proofs.prover import Prover
@@ -24,6 +23,7 @@ from covenant_rules.analysis.proofs.wording import answer_text, unproved_answers
 from covenant_rules.compiled.bloc import Bloc
 from covenant_rules.formula.interval import Interval
 from covenant_rules.formula.quantity import Exact
+from covenant_rules.model import covenant as shapes
 from covenant_rules.rules.registry import Registry
 from covenant_rules.testing.covenants import laws
 from covenant_rules.testing.covenants.refutations import refutation_message
@@ -50,7 +50,7 @@ Law = Callable[[Trial, st.DataObject], laws.Faults]
 
 
 def invariants(
-    covenant: Bloc | model.Covenant | Mapping[str, object] | str | PathLike[str],
+    covenant: Bloc | shapes.Covenant | Mapping[str, object] | str | PathLike[str],
     *,
     total: tuple[Exact | float | None, Exact | float | None] = (None, None),
     examples: int = 50,
