@@ -7,7 +7,7 @@ from tests.support.folders import HEAD, load_bloc
 
 import covenant_rules as cr
 from covenant_rules import model as m
-from covenant_rules.analysis.impact import award_changes, impact
+from covenant_rules.analysis.impact import award_changes, compare_editions
 
 SHEET = """\
 measures:
@@ -99,7 +99,7 @@ def test_a_cap_a_band_and_a_target_are_named_and_given_what_they_moved(edition):
     point each: 17, 17, 5, so that b catches up with a. The cap takes one from a (5 late, 4 count):
     16, 17, 5, so a falls behind b. The target of 7 is missed by b (6): 16, 7, 5, so they change places.
     """
-    found = impact(edition(), edition(CAP, BAND, TARGET))
+    found = compare_editions(edition(), edition(CAP, BAND, TARGET))
     assert named(found) == [
         [("1.1/1", "band", "6", "7")],
         [("1.1/2", "cap", "3", "4")],
@@ -115,7 +115,7 @@ def test_a_cap_a_band_and_a_target_are_named_and_given_what_they_moved(edition):
 
 def test_identical_editions_have_no_change(edition):
     """Where nothing differs, nothing is named and nothing moves."""
-    found = impact(edition(), edition())
+    found = compare_editions(edition(), edition())
     assert found.steps == ()
     assert all(move.is_nothing for move in found.moves.values())
 
@@ -135,7 +135,7 @@ def test_a_criterion_added_gives_its_points_and_one_removed_takes_them(edition):
     Evidence that goes with its criterion is no change of its own.
     """
     without, with_it = edition(), edition(NEW_MEASURE, NEW_CRITERION, reports=EXTRA)
-    added, removed = impact(without, with_it), impact(with_it, without)
+    added, removed = compare_editions(without, with_it), compare_editions(with_it, without)
     change, evidence = [("1.3", "criterion", None, "Added")], [("", "evidence", None, None)]
     assert named(added) == [evidence, change]
     assert points(added) == [{}, {"a": "2", "c": "2"}]
@@ -149,7 +149,7 @@ def test_another_method_of_ranking_moves_ranks_and_no_points(edition):
     With the band at 7, a and b both have 17 and c has 5: dense 1 1 2, competition 1 1 3.
     """
     other = ("method: dense", "method: competition")
-    found = impact(edition(BAND), edition(BAND, other))
+    found = compare_editions(edition(BAND), edition(BAND, other))
     assert named(found) == [[("", "ranking", "dense", "competition")]]
     assert (points(found), places(found)) == ([{}], [{"c": -1}])
 
@@ -160,7 +160,7 @@ def test_another_rounding_moves_the_total_that_is_printed(edition):
     Model-calculated: 0.5 for each late report is 10 - 2.5 + 10 = 17.5 for a, printed 18 without decimals.
     """
     half = ("each: 1}", "each: 0.5}")
-    found = impact(edition(half), edition(half, ("decimals: 2, mode", "decimals: 0, mode")))
+    found = compare_editions(edition(half), edition(half, ("decimals: 2, mode", "decimals: 0, mode")))
     assert named(found) == [[("", "rounding", "2", "0")]]
     assert points(found) == [{"a": str(F(1, 2))}]
 
@@ -168,7 +168,7 @@ def test_another_rounding_moves_the_total_that_is_printed(edition):
 def test_a_standard_is_one_change_with_the_lines_that_are_bound_to_it(edition):
     """The standard of a criterion and of the line that gives it are one change, not two."""
     lower = ("        points: 10\n        rule: core.target_met", "        points: 8\n        rule: core.target_met")
-    found = impact(edition(), edition(lower))
+    found = compare_editions(edition(), edition(lower))
     assert named(found) == [[("1.2", "standard", "10", "8")]]
     assert points(found) == [{"a": "-2", "b": "-2"}]
 
@@ -179,7 +179,7 @@ def test_two_differences_of_one_formula_are_named_both_and_moved_together(editio
     Model-calculated: 85 falls from 6 to 7 - the band is now 80 ..< 95 - and 95 still gives 10.
     """
     wider = ('">= 90": 10, "80 ..< 90": 6', '">= 95": 10, "80 ..< 95": 7')
-    found = impact(edition(), edition(wider))
+    found = compare_editions(edition(), edition(wider))
     [texts] = named(found)
     assert [(old, new) for _, _, old, new in texts] == [
         ("≥ 90: 10", "≥ 95: 10"), ("80 ..< 90: 6", "80 ..< 95: 7"),
@@ -194,7 +194,7 @@ def test_the_order_of_the_sheet_decides_what_interacting_changes_are_given(editi
     the cap takes 1 (5 x 1, at most 4), then 2 for each takes nothing more. With each at 0.5 (2.5)
     the new cap of 4 moves nothing at first: 3 to 4 takes 1, then 2.5 gives 1.5 back.
     """
-    found = impact(edition(), edition(CAP, ("each: 1}", "each: 0.5}")))
+    found = compare_editions(edition(), edition(CAP, ("each: 1}", "each: 0.5}")))
     assert [step.change[0].about for step in found.steps] == ["cap", "setting"]
     assert points(found) == [{"a": "-1"}, {"a": "3/2", "c": "1"}]
 
@@ -205,7 +205,7 @@ def test_missing_evidence_is_attributed_at_both_ends_of_the_interval(edition):
     Model-calculated: without its late reports a may lose 0 to 3, with the cap of 4 it may lose 0 to 4.
     """
     reports = REPORTS.replace("a,final,late,5,\n", "")
-    found = impact(edition(reports=reports), edition(CAP, reports=reports))
+    found = compare_editions(edition(reports=reports), edition(CAP, reports=reports))
     move = found.steps[0].moves["a"]
     assert (move.low, move.high, move.exact) == (-1, 0, None)
 
@@ -213,7 +213,7 @@ def test_missing_evidence_is_attributed_at_both_ends_of_the_interval(edition):
 def test_a_unit_that_only_one_edition_has_is_named_and_has_no_move(edition):
     """A unit that the new edition drops is a change of its own; it has no points to compare."""
     c = '  - {unit: c, title: {vi: C, en: C}, targets: {"1.2": {target: 5}}}\n'
-    found = impact(edition(), edition((c, ""), reports="".join(
+    found = compare_editions(edition(), edition((c, ""), reports="".join(
         line + "\n" for line in REPORTS.splitlines() if line[:1] in ("a", "b")
     )))  # fmt: skip
     assert [("c", "registration", "C", None)] in named(found)

@@ -54,7 +54,7 @@ def scoring_tables(name: str) -> Sequence[Mapping[str, bytes]]:
     """Return the table as the file *name*, beside the covenant that it prints."""
     from docx import Document
 
-    from covenant_rules.office.drafting.draft import draft
+    from covenant_rules.office.drafting.draft import import_table
 
     data = TABLE.encode()
     if name.endswith(".docx"):
@@ -74,7 +74,7 @@ def scoring_tables(name: str) -> Sequence[Mapping[str, bytes]]:
         data = stream.getvalue()
     if name.endswith(".pdf"):
         data = pdf.document(_rows(TABLE)[:9], _rows(TABLE)[9:], widths=(30, 140, *[50] * 3, 110, 40, 40))
-    return ({name: data, "bloc/covenant.yaml": draft(data).covenant.encode()},)
+    return ({name: data, "bloc/covenant.yaml": import_table(data).covenant.encode()},)
 
 
 def moved_numbers(seeds: Sequence[bytes], draw: Random) -> bytes:

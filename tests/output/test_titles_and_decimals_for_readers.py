@@ -8,7 +8,7 @@ from tests.output.reading import printed, word_tables, word_text
 from tests.output.small_year import AGAINST_PLAN, per_case, small_year
 
 import covenant_rules as cr
-from covenant_rules.analysis.impact import impact
+from covenant_rules.analysis.impact import compare_editions
 from covenant_rules.analysis.review import review_stages
 from covenant_rules.compiled.printed_numbers import rounded_percentages
 from covenant_rules.output.terminal.impact import print_impact
@@ -144,7 +144,7 @@ def test_a_difference_of_editions_has_titles():
     new = small_year(
         [FULL, per_case("n_lost", 2), any_case], rows, when_missing="zero", criterion={"not_applicable": "full"}
     )
-    text = printed(print_impact, impact(old, new), "en")
+    text = printed(print_impact, compare_editions(old, new), "en")
     for change in (
         "Work (line 2, penalty)",
         "Per case → If there is any case",

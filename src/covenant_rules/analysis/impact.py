@@ -124,7 +124,7 @@ def award_changes(comparison: Impact) -> Mapping[str, AwardsChange]:
     return changes
 
 
-def impact(old: Bloc, new: Bloc, *, stage: str | None = None) -> Impact:
+def compare_editions(old: Bloc, new: Bloc, *, stage: str | None = None) -> Impact:
     """Return what changed from *old* to *new*, and which units each change affects.
 
     Raises:

@@ -18,7 +18,7 @@ from covenant_rules.cli.screen import CLEAN, document_language, language_of, wri
 from covenant_rules.files.year_files import AWARDS, COVENANT, REGISTRATIONS, WORKBOOK
 from covenant_rules.office.drafting.criteria import RuleState
 from covenant_rules.office.drafting.definition import Role
-from covenant_rules.office.drafting.draft import OPEN_ROW, TOTAL_DIFFERS, Draft, draft
+from covenant_rules.office.drafting.draft import OPEN_ROW, TOTAL_DIFFERS, Draft, import_table
 from covenant_rules.office.rule_text.typed import scored_criteria
 from covenant_rules.office.scoring_tables.columns import TableColumns
 from covenant_rules.output.atomic_write import create_atomically, make_folder
@@ -68,7 +68,7 @@ def import_command(  # noqa: PLR0913  (one for each option)
     columns = TableColumns(
         _column_number(number_column), _column_number(text_column), _column_number(points_column)
     )
-    result = draft(table, tables=_table_numbers(tables), columns=columns, rules=rules)
+    result = import_table(table, tables=_table_numbers(tables), columns=columns, rules=rules)
     if yaml:
         target = out / COVENANT
         data = result.covenant.encode()

@@ -50,7 +50,7 @@ def test_a_draft_of_any_rows_loads(tmp_path_factory, rows):
     """It does as YAML and as a workbook, which say the same."""
     folder = tmp_path_factory.mktemp("khoi")
     try:
-        found = draft.draft(as_docx([HEAD, *rows]))
+        found = draft.import_table(as_docx([HEAD, *rows]))
     except ReportError as error:
         assert error.diagnostics[0].code == "E941"
         return

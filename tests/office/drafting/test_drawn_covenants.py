@@ -13,7 +13,7 @@ from tests.office.drafting.tables import as_csv, as_docx, as_xlsx
 
 import covenant_rules as cr
 from covenant_rules.office.drafting.definition import Role
-from covenant_rules.office.drafting.draft import draft
+from covenant_rules.office.drafting.draft import import_table
 
 TOPICS = (
     "Thu ngân sách",
@@ -131,7 +131,7 @@ def imported_shape(nodes):
 @given(drawn_covenants())
 def test_a_drawn_covenant_comes_back_and_scores(drawn):
     root, table, write = drawn
-    result = draft(write(table))
+    result = import_table(write(table))
     definition = result.definition()
 
     assert imported_shape(definition["contents"]) == shape(root.parts)

@@ -19,7 +19,7 @@ from covenant_rules.cli import run
 from covenant_rules.compiled.covenant import Effect
 from covenant_rules.files.loader import load
 from covenant_rules.formula.quantity import Unit
-from covenant_rules.office.drafting.draft import draft
+from covenant_rules.office.drafting.draft import import_table
 from covenant_rules.office.drafting.items import Item
 from covenant_rules.office.drafting.outline import outline_by_numbers
 from covenant_rules.office.drafting.words import PATTERNS
@@ -86,7 +86,7 @@ def test_points_are_read_as_meant_or_told(points, how, line, open_):
         ("", "Cộng mục II", "", "20" * (points == "20"), ""),
         ("", "Tổng (I+II)", "", "60", ""),
     ]
-    found = draft(tables.as_docx(rows))
+    found = import_table(tables.as_docx(rows))
     assert line in found.covenant
     assert len([row for row in found.rows if row.row == "5" and row.questions]) == open_
     assert "Cộng mục" not in found.covenant
@@ -103,7 +103,7 @@ def test_a_table_goes_on_where_a_page_ends():
         ],
         [("Nơi nhận", "TM. KHỐI")],
     )
-    found = draft(tables.as_docx(*parts))
+    found = import_table(tables.as_docx(*parts))
     assert [content["points"] for content in found.definition()["contents"]] == [40, 60]
     assert [row.title for row in found.rows if row.questions] == ["Dự hội thi"]
 
@@ -117,7 +117,7 @@ def test_a_number_that_excel_counts_is_the_one_that_it_shows(tmp_path):
         ):
             sheet.write_row(row, 0, cells)
         sheet.write_formula("A4", "=A3+1", value=2)
-    (content,) = draft(tmp_path / "bang.xlsx").definition()["contents"]
+    (content,) = import_table(tmp_path / "bang.xlsx").definition()["contents"]
     assert [one["points"] for one in content["criteria"]] == [10, 20]
 
 

@@ -11,7 +11,7 @@ from tests.support.shared import shared_file
 import covenant_rules as cr
 from covenant_rules.cli import run
 from covenant_rules.office.drafting.definition import Role
-from covenant_rules.office.drafting.draft import draft
+from covenant_rules.office.drafting.draft import import_table
 
 HEAD = "TT|Nội dung|Điểm chuẩn / "
 PLAIN = "I|Kinh tế|60 / 1|Thu thuế|40 / 2|Giải ngân|20 / II|Xã hội|40 / 1|Y tế|30 / 2|Giáo dục|10"
@@ -165,7 +165,7 @@ KINDS = {
 @pytest.mark.parametrize("kind", KINDS)
 def test_a_kind_of_table_gives_its_outline(kind):
     drawing, outline = KINDS[kind]
-    result = draft(as_docx(table(drawing)))
+    result = import_table(as_docx(table(drawing)))
 
     assert sketch(result.definition()["contents"]) == outline
     assert result.agrees
@@ -194,7 +194,7 @@ WHOLE = table(HEAD + PLAIN)
     ],
 )
 def test_several_tables_are_joined_or_named(blocks, outline, skipped):
-    result = draft(as_docx(*blocks))
+    result = import_table(as_docx(*blocks))
 
     assert sketch(result.definition()["contents"]) == outline
     assert [problem.code for problem in result.diagnostics] == ["W953"] * skipped
@@ -227,14 +227,14 @@ def test_a_mismatch_comes_first_and_stays_in_check(tmp_path, capsys, drawing, pe
 
 
 def test_a_section_gives_no_more_than_it_prints():
-    result = draft(as_csv(table(HEAD + PLAIN.replace("|30", "|35") + TOTAL)))
+    result = import_table(as_csv(table(HEAD + PLAIN.replace("|30", "|35") + TOTAL)))
 
     assert (result.highest_total, result.surplus, result.agrees) == (100, 5, False)
     assert [row.title for row in result.rows if row.questions] == ["Xã hội"]
 
 
 def test_weights_are_named_as_not_applied():
-    result = draft(as_csv(table("TT|Nội dung|Điểm|Hệ số / 1|Y tế|10|2 / 2|Thu thuế|10|3")))
+    result = import_table(as_csv(table("TT|Nội dung|Điểm|Hệ số / 1|Y tế|10|2 / 2|Thu thuế|10|3")))
 
     assert [problem.code for problem in result.diagnostics] == ["W960"]
 
@@ -243,7 +243,7 @@ def test_weights_are_named_as_not_applied():
 def test_too_many_rules_are_refused_at_the_table():
     rows = [["1", "Họp", "5", "Mỗi lần vắng trừ 1 điểm; " * 100]] * 21
     with pytest.raises(cr.CovenantError, match="E116") as caught:
-        draft(as_csv([["TT", "Nội dung", "Điểm", "Cách chấm"], *rows]), name="a.csv")
+        import_table(as_csv([["TT", "Nội dung", "Điểm", "Cách chấm"], *rows]), name="a.csv")
 
     assert caught.value.diagnostics[0].span.file == "a.csv"
 
@@ -251,11 +251,13 @@ def test_too_many_rules_are_refused_at_the_table():
 def test_too_many_cells_are_named_as_cells(monkeypatch):
     monkeypatch.setattr("covenant_rules.office.drafting.draft.MAX_CELLS", 20)
     with pytest.raises(cr.CovenantError, match=r"(?s)E116.*more than 20 cells.*copy only the scoring table"):
-        draft(as_csv(table(HEAD + PLAIN)))
+        import_table(as_csv(table(HEAD + PLAIN)))
 
 
 def test_a_wrong_sum_is_named_once_and_in_decimals():
-    result = draft(as_csv(table(HEAD + "1|Kinh tế|1,5 / 1.1|Thu thuế|1,25 / 1.2|Giải ngân|1 / 2|Y tế|1 / |Tổng|2,5")))
+    result = import_table(
+        as_csv(table(HEAD + "1|Kinh tế|1,5 / 1.1|Thu thuế|1,25 / 1.2|Giải ngân|1 / 2|Y tế|1 / |Tổng|2,5"))
+    )
     (question,) = (question for row in result.rows for question in row.questions)
 
     assert "1,5" in question.vi
@@ -264,13 +266,13 @@ def test_a_wrong_sum_is_named_once_and_in_decimals():
 
 def test_a_penalty_under_a_ceiling_adds_nothing_to_the_perfect_total():
     drawing = "I|Học tập|20 / 1|Chuyên cần|15 / 2|Kết quả|12 / 3|Vắng|-3 (tối đa) / II|Điểm thưởng| / 1|Sáng kiến|5"
-    result = draft(as_csv(table(HEAD + drawing)))
+    result = import_table(as_csv(table(HEAD + drawing)))
 
     assert (result.perfect_total, result.highest_total) == (20, 25)
 
 
 def test_a_total_that_is_no_number_is_named():
-    result = draft(as_csv(table(HEAD + PLAIN + " / |Tổng điểm cả năm nay|90+10")))
+    result = import_table(as_csv(table(HEAD + PLAIN + " / |Tổng điểm cả năm nay|90+10")))
 
     assert result.rows[-1].role is Role.TOTAL
     assert "90+10" in result.rows[-1].questions[0].en
@@ -278,7 +280,7 @@ def test_a_total_that_is_no_number_is_named():
 
 def test_subtotals_do_not_make_descriptions_the_titles():
     drawing = "TT|Tiêu chí|Mô tả|Điểm / I|Kinh tế|Thu đủ thuế|6 / ||Tổng điểm kinh tế|6 / II|Xã hội|Giảm hộ nghèo|4 / ||Tổng điểm xã hội|4"
-    result = draft(as_csv(table(drawing + " / |Tổng cộng||10")))
+    result = import_table(as_csv(table(drawing + " / |Tổng cộng||10")))
 
     assert [row.title for row in result.rows if row.role is not Role.TOTAL] == ["Kinh tế", "Xã hội"]
     assert result.perfect_total == result.printed_total == 10
@@ -286,14 +288,14 @@ def test_subtotals_do_not_make_descriptions_the_titles():
 
 def test_a_list_of_figures_is_no_scoring_table():
     with pytest.raises(cr.CovenantError, match="E941"):
-        draft(as_csv(table("TT|Thôn|Số hộ / 1|Thôn Đông|40 / 2|Thôn Tây|60" + TOTAL)))
+        import_table(as_csv(table("TT|Thôn|Số hộ / 1|Thôn Đông|40 / 2|Thôn Tây|60" + TOTAL)))
 
 
 @pytest.mark.slow
 @pytest.mark.parametrize("filler", ["1", "1.", "trừ 1 điểm ", "(", ": tổng ", "từ 1% ", "khối "])
 def test_no_rule_is_read_from_an_endless_cell(filler):
     text = "Họp " + filler * (200_000 // len(filler))
-    result = draft(as_docx([["TT", "Nội dung", "Điểm", "Cách chấm"], ["1", text, "5", text]]))
+    result = import_table(as_docx([["TT", "Nội dung", "Điểm", "Cách chấm"], ["1", text, "5", text]]))
 
     assert sketch(result.definition()["contents"]) == "5(5)"
     assert result.rows[0].questions
@@ -314,7 +316,7 @@ def test_no_rule_is_read_from_an_endless_cell(filler):
     ],
 )
 def test_real_tables_give_their_printed_sections(name, sections, bonus):
-    result = draft(shared_file(f"tables/{name}"))
+    result = import_table(shared_file(f"tables/{name}"))
     printed = [*map(Fraction, sections.split())]
 
     assert [content["points"] for content in result.definition()["contents"]] == printed

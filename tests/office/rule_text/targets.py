@@ -6,7 +6,7 @@ from tests.office.drafting.tables import as_csv, rows_of
 from tests.office.rule_text.drawn_rules import CORE
 
 import covenant_rules as cr
-from covenant_rules.office.drafting.draft import draft
+from covenant_rules.office.drafting.draft import import_table
 
 
 def points(covenant, results, target=None):
@@ -24,4 +24,4 @@ def points(covenant, results, target=None):
 
 def imported(title, method, section="Chuyên môn", **options):
     rows = f"TT|Nội dung|Điểm chuẩn|Cách chấm\nI|{section}|25|\n1|{title}|20|{method}\n2|Dự họp|5|\nII|Khác|9|\n|Tổng cộng|34|"
-    return draft(as_csv(rows_of(rows)), **options)
+    return import_table(as_csv(rows_of(rows)), **options)
