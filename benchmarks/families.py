@@ -14,12 +14,12 @@ from attrs import evolve
 import covenant_rules as cr
 from benchmarks.scale_tables import PLACES
 from benchmarks.workloads import ROOT, SEED, revenue_bloc
-from covenant_rules.compiled.bloc import fill, registration_facts
-from covenant_rules.compiled.switches import Role, split_variable_name
-from covenant_rules.files.compiled_definition import RECENT_DEFINITIONS
-from covenant_rules.formula import tree
-from covenant_rules.scoring.compiled import compile_covenant
-from covenant_rules.text.language import id_of
+from covenant_rules._common.language import id_of
+from covenant_rules._engine.compiled.bloc import fill, registration_facts
+from covenant_rules._engine.compiled.switches import Role, split_variable_name
+from covenant_rules._engine.formula import tree
+from covenant_rules._engine.scoring.compiled import compile_covenant
+from covenant_rules._load.compiled_definition import RECENT_DEFINITIONS
 
 # The folder, ready scorecard or loader of each, and the unit that all rows resemble; by default the first.
 FAMILIES = {

@@ -22,7 +22,7 @@ from benchmarks.timing import (
     time_process,
     verdict,
 )
-from covenant_rules.cli import run
+from covenant_rules._office.cli import run
 
 BLOCS = 40
 PEER = "openpyxl, only reading the cells"

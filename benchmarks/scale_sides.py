@@ -35,7 +35,7 @@ class Usage:
 
 def by_library(job: Job, table: pl.DataFrame | Path, out: Path) -> object:
     """Load the covenant anew, so that no call finds a plan, and score the table."""
-    from covenant_rules.files.compiled_definition import RECENT_DEFINITIONS  # noqa: PLC0415  (peers need no compiler)
+    from covenant_rules._load.compiled_definition import RECENT_DEFINITIONS  # noqa: PLC0415  (peers need no compiler)
 
     RECENT_DEFINITIONS.clear()
     covenant = cr.load(covenant_source(job)).covenant

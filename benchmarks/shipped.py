@@ -17,7 +17,7 @@ from benchmarks.peers.in_floats import DuckDBQuery, PolarsQuery
 from benchmarks.peers.translation import SQL, ZEN, translate
 from benchmarks.results import compare, numbered
 from benchmarks.timing import MAX_ROUNDS, Comparison, Timing, middle, rounds_for, scaled, time_once
-from covenant_rules.files.compiled_definition import RECENT_DEFINITIONS
+from covenant_rules._load.compiled_definition import RECENT_DEFINITIONS
 
 COMMUNES = 3321
 CALLS = 100

@@ -4,8 +4,8 @@
 from __future__ import annotations
 
 from covenant_rules import Registry, Text
-from covenant_rules.files.json_schema import NULL, FileName, Schema, document_schema
-from covenant_rules.text.language import Language
+from covenant_rules._common.language import Language
+from covenant_rules._load.json_schema import NULL, FileName, Schema, document_schema
 
 FILES: tuple[FileName, ...] = ("covenant", "registrations", "awards", "links")
 INTRODUCTION = Text(

@@ -20,15 +20,15 @@ import yaml
 from tests.support.diagnostic_cases import CASES
 
 import covenant_rules as cr
-from covenant_rules.cli import run
-from covenant_rules.cli.app import COMMANDS, application
-from covenant_rules.cli.rule_examples import RuleExample, examples_of
-from covenant_rules.cli.rules import formula_lines, ready_lines
-from covenant_rules.files.loader import check
-from covenant_rules.rules.ready import Ready
-from covenant_rules.rules.rule import Rule
-from covenant_rules.text.diagnostics import Diagnostic, catalogue, render
-from covenant_rules.text.language import Language, say
+from covenant_rules._common.diagnostics import Diagnostic, catalogue, render
+from covenant_rules._common.language import Language, say
+from covenant_rules._engine.rules.ready import Ready
+from covenant_rules._engine.rules.rule import Rule
+from covenant_rules._load.loader import check
+from covenant_rules._office.cli import run
+from covenant_rules._office.cli.app import COMMANDS, application
+from covenant_rules._office.cli.rule_examples import RuleExample, examples_of
+from covenant_rules._office.cli.rules import formula_lines, ready_lines
 
 ROOT = Path(__file__).parents[1]
 FORMS = ROOT / "specs" / "rule-forms"

@@ -8,8 +8,8 @@ from fractions import Fraction
 
 from attrs import frozen
 
-from covenant_rules.formula.table import Table
-from covenant_rules.formula.tree import Apply, Constant, Node, Op, Symbol, arrange
+from covenant_rules._engine.formula.table import Table
+from covenant_rules._engine.formula.tree import Apply, Constant, Node, Op, Symbol, arrange
 
 MAX_NESTING = 8  # parsers limit the depth of an expression
 NUDGE = Fraction(1, 10**9)  # lifts a float that fell just short of a whole number

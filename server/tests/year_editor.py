@@ -8,7 +8,7 @@ from pathlib import Path
 from tempfile import TemporaryDirectory
 
 import openpyxl
-from covenant_rules.cli import run
+from covenant_rules._office.cli import run
 from django.db import transaction
 from hypothesis.stateful import RuleBasedStateMachine
 

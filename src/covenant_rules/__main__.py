@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import sys
 
-from covenant_rules.cli import main
+from covenant_rules._office.cli import main
 
 if __name__ == "__main__":
     sys.exit(main())

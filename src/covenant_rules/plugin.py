@@ -19,7 +19,7 @@ from __future__ import annotations
 
 from typing import Annotated
 
-from covenant_rules.formula.algebra import (
+from covenant_rules._engine.formula.algebra import (
     Number,
     all_of,
     any_of,
@@ -40,13 +40,13 @@ from covenant_rules.formula.algebra import (
     steps,
     when,
 )
-from covenant_rules.formula.number import AnyNumber as _AnyNumber
-from covenant_rules.formula.quantity import ANY, POINTS, Measure, Quantity
-from covenant_rules.formula.reading import Like, Shape, TableOver, Within, Yield
-from covenant_rules.formula.table import Band, Row, Table
-from covenant_rules.rules.hooks import hookimpl
-from covenant_rules.rules.ready import Citation, Ready, percent_of
-from covenant_rules.rules.sector import Profile, Sector
+from covenant_rules._engine.formula.number import AnyNumber as _AnyNumber
+from covenant_rules._engine.formula.quantity import ANY, POINTS, Measure, Quantity
+from covenant_rules._engine.formula.reading import Like, Shape, TableOver, Within, Yield
+from covenant_rules._engine.formula.table import Band, Row, Table
+from covenant_rules._engine.rules.hooks import hookimpl
+from covenant_rules._engine.rules.ready import Citation, Ready, percent_of
+from covenant_rules._engine.rules.sector import Profile, Sector
 
 Points = Annotated[_AnyNumber, POINTS, Yield.WITHIN_STANDARD]
 Amount = Annotated[_AnyNumber, POINTS, Yield.NOT_NEGATIVE]

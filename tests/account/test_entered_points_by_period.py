@@ -4,7 +4,7 @@ import pytest
 from tests.support import small_covenants
 
 import covenant_rules as cr
-from covenant_rules.output.wording.printed_account import printed_rows
+from covenant_rules._office.narrative.printed_account import printed_rows
 
 LATE = {"id": "late", "penalty": "core.per_case", "with": {"each": 3}, "from": {"count": "late"}}
 CRITERION = {"id": "1.1", "title": "Work", "points": 40, "lines": [{"award": "core.full"}, LATE]}

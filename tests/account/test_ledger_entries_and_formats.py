@@ -11,8 +11,8 @@ from tests.support.one_criterion import covenant_of, scored
 
 import covenant_rules as cr
 from covenant_rules import model as m
-from covenant_rules.formula.interval import Interval
-from covenant_rules.text.language import Text
+from covenant_rules._common.language import Text
+from covenant_rules._engine.formula.interval import Interval
 
 # 1.1: 20 of 20 for 90 % of a target of 80 %; 3 late cases at 2 points, at most 5, of which the criterion
 #   lets 4 count; the ideas wait for a criterion fully met, which it is not.

@@ -13,10 +13,10 @@ from tests.output import reading
 from tests.output.reading import number
 
 import covenant_rules as cr
-from covenant_rules.account.rows import statement_rows
-from covenant_rules.analysis.review import review_stages
-from covenant_rules.compiled.unscored import scored_among
-from covenant_rules.output.terminal.review import print_review
+from covenant_rules._analysis.review import review_stages
+from covenant_rules._engine.compiled.unscored import scored_among
+from covenant_rules._explain.account.rows import statement_rows
+from covenant_rules._office.terminal.review import print_review
 from covenant_rules.testing import bloc_years
 
 EXAMPLES = 500 if os.environ.get("COVENANT_RULES_THOROUGH") else 8

@@ -6,11 +6,11 @@ import pytest
 from tests.support.small_covenants import COUNT, SHARE, covenant, criterion, per_case, percentage, proportional
 
 import covenant_rules as cr
-from covenant_rules.account.phrases import Phrases
-from covenant_rules.compiler.covenant import builder
-from covenant_rules.formula.tracer.bytecode import Survey
+from covenant_rules._compiler.covenant import builder
+from covenant_rules._engine.formula.tracer.bytecode import Survey
+from covenant_rules._engine.scoring.evidence import evidence_of
+from covenant_rules._explain.account.phrases import Phrases
 from covenant_rules.plugin import Number, Points, Quantity, Sector, Shape, Table, TableOver, bands, when
-from covenant_rules.scoring.evidence import evidence_of
 
 Percent = Annotated[Number, Quantity("percent", low=0, high=300, decimals=1)]
 PLAN = {"x": SHARE | {"high": 300}}

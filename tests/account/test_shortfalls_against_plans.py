@@ -6,10 +6,10 @@ from tests.support.one_criterion import covenant_of, scored
 from tests.support.small_covenants import COUNT, SHARE, banded, covenant, criterion
 
 import covenant_rules as cr
-from covenant_rules.analysis.gains import compute_gains
-from covenant_rules.analysis.goals import Goal, seek_goal
-from covenant_rules.output.wording.advice import gains_section, goal_section
-from covenant_rules.output.wording.overview import Overview
+from covenant_rules._analysis.gains import compute_gains
+from covenant_rules._analysis.goals import Goal, seek_goal
+from covenant_rules._office.narrative.advice import gains_section, goal_section
+from covenant_rules._office.narrative.overview import Overview
 from covenant_rules.plugin import Number, Points, Quantity, Sector
 
 Count = Annotated[Number, Quantity("count", low=0, high=20)]

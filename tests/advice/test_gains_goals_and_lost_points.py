@@ -9,11 +9,11 @@ from tests.support.one_criterion import scored
 from tests.support.small_covenants import SHARE, covenant, criterion, percentage
 
 import covenant_rules as cr
-from covenant_rules.analysis.gains import Stopped, Unproved, Wish, compute_gains
-from covenant_rules.analysis.goals import Goal, seek_goal
-from covenant_rules.analysis.reasons import find_loss_reasons
-from covenant_rules.output.wording.advice import gains_section
-from covenant_rules.scoring.score import score
+from covenant_rules._analysis.gains import Stopped, Unproved, Wish, compute_gains
+from covenant_rules._analysis.goals import Goal, seek_goal
+from covenant_rules._analysis.reasons import find_loss_reasons
+from covenant_rules._engine.scoring.score import score
+from covenant_rules._office.narrative.advice import gains_section
 
 UNIT = "units: [{unit: a, title: {vi: A, en: A}}]\n"
 TITLE = "title: {vi: Một, en: One}"
@@ -350,7 +350,7 @@ def test_advice_promises_the_rank_that_its_figures_bring(goal, tie_breakers, oth
 
 def test_advice_for_a_total_that_nobody_shares_does_not_score_the_bloc_again(monkeypatch):
     standings = two_rates({"a": ("north", 50, 30), "b": ("north", 60, 60), "c": ("north", 55, 45)}, [{"points": "x"}])
-    monkeypatch.delattr("covenant_rules.analysis.goals.score")
+    monkeypatch.delattr("covenant_rules._analysis.goals.score")
 
     assert [way.rank for way in seek_goal(standings, "a", Goal(total=F(11))).ways] == [2, 2]
 

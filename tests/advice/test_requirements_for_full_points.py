@@ -12,13 +12,13 @@ from tests.support.one_criterion import covenant_of, points, scored, with_wholes
 from tests.support.small_covenants import COUNT
 
 import covenant_rules as cr
-from covenant_rules.account.rows import statement_rows
-from covenant_rules.advice.requirements import Requirement, requirement_of
-from covenant_rules.analysis.gains import compute_gains
+from covenant_rules._analysis.gains import compute_gains
+from covenant_rules._engine.scoring.evidence import evidence_of
+from covenant_rules._explain.account.rows import statement_rows
+from covenant_rules._explain.advice.requirements import Requirement, requirement_of
+from covenant_rules._testing import told_checks
+from covenant_rules._testing.subject import LAST_CHECK, subject
 from covenant_rules.plugin import Citation, Number, Points, Quantity, Sector
-from covenant_rules.scoring.evidence import evidence_of
-from covenant_rules.testing import told_checks
-from covenant_rules.testing.subject import LAST_CHECK, subject
 
 Count = Annotated[Number, Quantity("count", low=0, high=1000)]
 FITNESS = {"fitness_tested": 200, "fitness_passed": 176, "fitness_good": 90, "fitness_excellent": 31}

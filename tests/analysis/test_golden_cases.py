@@ -10,7 +10,7 @@ from tests.docs.pages import DOCS, blocks
 from tests.support.folders import HEAD
 
 from covenant_rules import load, score
-from covenant_rules.cli import run
+from covenant_rules._office.cli import run
 
 SHEET = (
     HEAD

@@ -7,7 +7,7 @@ from tests.support.folders import HEAD, load_bloc
 
 import covenant_rules as cr
 from covenant_rules import model as m
-from covenant_rules.analysis.impact import award_changes, compare_editions
+from covenant_rules._analysis.impact import award_changes, compare_editions
 
 SHEET = """\
 measures:

@@ -7,7 +7,7 @@ from tests.support.folders import HEAD, load_bloc
 from tests.support.one_criterion import covenant_of
 
 import covenant_rules as cr
-from covenant_rules.analysis.review import (
+from covenant_rules._analysis.review import (
     CONTENT,
     CRITERION,
     LINE,
@@ -17,11 +17,11 @@ from covenant_rules.analysis.review import (
     review_for_stage,
     review_stages,
 )
-from covenant_rules.compiled.bloc import Report, Waiver
-from covenant_rules.formula.interval import Interval
-from covenant_rules.output.wording.review import ReviewWording
-from covenant_rules.scoring.scorecard import Status
-from covenant_rules.text.diagnostics import ReportError
+from covenant_rules._common.diagnostics import ReportError
+from covenant_rules._engine.compiled.bloc import Report, Waiver
+from covenant_rules._engine.formula.interval import Interval
+from covenant_rules._engine.scoring.scorecard import Status
+from covenant_rules._office.narrative.review import ReviewWording
 
 SHEET = """\
 measures:
@@ -292,11 +292,14 @@ def test_a_part_and_its_whole_are_credited_together():
 
 
 @pytest.mark.parametrize(
-    ("kind", "writer"), [("html", "covenant_rules.output.html.page"), ("xlsx", "covenant_rules.office.xlsx.standings")]
+    ("kind", "writer"),
+    [("html", "covenant_rules._office.html.page"), ("xlsx", "covenant_rules._office.xlsx.standings")],
 )
 def test_a_large_bloc_compares_no_entries(bloc, monkeypatch, kind, writer):
     compared = []
-    monkeypatch.setattr("covenant_rules.analysis.review.entry_changes", lambda *reports: compared.append(reports) or ())
+    monkeypatch.setattr(
+        "covenant_rules._analysis.review.entry_changes", lambda *reports: compared.append(reports) or ()
+    )
     standings = cr.score(bloc, stage="appraised")
     cr.render(standings, kind)
     assert compared

@@ -8,8 +8,8 @@ import pytest
 
 import covenant_rules as cr
 from covenant_rules import model as m
-from covenant_rules.analysis import gains, scenario_totals
-from covenant_rules.output.html import page
+from covenant_rules._analysis import gains, scenario_totals
+from covenant_rules._office.html import page
 
 SHARE = m.Measure("Share", "percent", low=0, high=100, decimals=1)
 

@@ -9,9 +9,9 @@ import pyarrow as pa
 import pytest
 
 import covenant_rules as cr
-from covenant_rules.analysis.whatif import Assumption, Draws, steps, what_if
-from covenant_rules.cli import run
-from covenant_rules.rules.registry import Registry
+from covenant_rules._analysis.whatif import Assumption, Draws, steps, what_if
+from covenant_rules._engine.rules.registry import Registry
+from covenant_rules._office.cli import run
 
 SHEET = """\
 covenant: thu

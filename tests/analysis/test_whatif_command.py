@@ -11,10 +11,10 @@ import polars as pl
 import pytest
 
 import covenant_rules as cr
-from covenant_rules.analysis.scenario_file import read_scenarios
-from covenant_rules.analysis.whatif import Assumption, Draws, steps, what_if
-from covenant_rules.cli import run
-from covenant_rules.text.diagnostics import SpecError
+from covenant_rules._analysis.scenario_file import read_scenarios
+from covenant_rules._analysis.whatif import Assumption, Draws, steps, what_if
+from covenant_rules._common.diagnostics import SpecError
+from covenant_rules._office.cli import run
 
 DEMO = Path(__file__).parents[2] / "specs" / "kien-giang" / "khoi-1" / "2017-illustration"
 SCENARIOS = """\

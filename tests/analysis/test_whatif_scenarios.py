@@ -12,9 +12,9 @@ import pytest
 from tests.scoring import years
 
 import covenant_rules as cr
-from covenant_rules.analysis.whatif import Assumption, Draws, steps, what_if
-from covenant_rules.rules.registry import Registry
-from covenant_rules.text.diagnostics import SpecError
+from covenant_rules._analysis.whatif import Assumption, Draws, steps, what_if
+from covenant_rules._common.diagnostics import SpecError
+from covenant_rules._engine.rules.registry import Registry
 
 CORE = Registry.of()
 

@@ -11,7 +11,7 @@ from tests.properties.office_year import Files, filled_form, reply_time, settled
 
 import covenant_rules as cr
 from covenant_rules import model as m
-from covenant_rules.cli import run
+from covenant_rules._office.cli import run
 from covenant_rules.plugin import Points, Sector
 
 RATE = cr.Criterion("rate", "Files online (%)", 60, rule="core.achievement", with_={"target": 80})

@@ -11,7 +11,7 @@ import pytest
 
 import covenant_rules as cr
 from covenant_rules import model as m
-from covenant_rules.evaluation import with_figures
+from covenant_rules._api.evaluate import with_figures
 
 ON_TIME = cr.Criterion("1.1", "Hồ sơ đúng hạn", 60, rule="core.percentage")
 LATE = m.Line(penalty="core.per_case", with_={"each": 2}, from_={"count": "late"})

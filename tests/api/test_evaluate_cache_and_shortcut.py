@@ -17,10 +17,10 @@ from tests.properties.named_figures import by_names, compare_ways
 from tests.support.years import year_of
 
 import covenant_rules as cr
-from covenant_rules import evaluation
 from covenant_rules import model as m
-from covenant_rules.files import recent
-from covenant_rules.files.reports.repeated_figures import MANY_CALLS
+from covenant_rules._api import evaluate as evaluation
+from covenant_rules._load import recent
+from covenant_rules._load.reports.repeated_figures import MANY_CALLS
 from covenant_rules.plugin import Number, Points, Quantity, Sector
 
 OFTEN = 2 * MANY_CALLS
@@ -326,7 +326,7 @@ def test_an_official_without_subordinates_is_scored_without_the_others(pytestcon
     figures = bloc.at("final")["a1"].values
     total = cr.score(bloc)["a1"].total
 
-    with patch("covenant_rules.files.links.own_results._settle") as settle:
+    with patch("covenant_rules._load.links.own_results._settle") as settle:
         assert cr.evaluate(bloc, figures, unit="a1").points == total
 
     assert not settle.called
@@ -346,9 +346,9 @@ print(*sys.modules)
     ).stdout.split()
 
     readers = {
-        f"covenant_rules.files.tabular.{name}" for name in ("layout", "headers", "captions", "code_pages", "csv_reader")
+        f"covenant_rules._load.tabular.{name}" for name in ("layout", "headers", "captions", "code_pages", "csv_reader")
     }
-    assert "covenant_rules.files.reports.by_id" in imported
+    assert "covenant_rules._load.reports.by_id" in imported
     assert readers.isdisjoint(imported)
 
 

@@ -8,7 +8,7 @@ from attrs import evolve
 
 import covenant_rules as cr
 from covenant_rules import model as m
-from covenant_rules.files.tabular.found_table import MANY_ROWS
+from covenant_rules._load.tabular.found_table import MANY_ROWS
 from covenant_rules.plugin import Number, Points, Quantity, Sector
 
 FILES = m.Criterion("files", "Files", 60, rule="core.achievement", with_={"target": 100})

@@ -17,11 +17,11 @@ from tests.support.years import year_of
 
 import covenant_rules as cr
 from covenant_rules import model as m
-from covenant_rules.cli import run
-from covenant_rules.compiler.documents.value_keys import value_key
-from covenant_rules.files import compiled_definition, definition_cache, year_parts
+from covenant_rules._common.semantics import undoing
+from covenant_rules._compiler.documents.value_keys import value_key
+from covenant_rules._load import compiled_definition, definition_cache, year_parts
+from covenant_rules._office.cli import run
 from covenant_rules.plugin import Number, Points, Quantity, Sector
-from covenant_rules.text.semantics import undoing
 
 PLUGIN = '''
 from typing import Annotated

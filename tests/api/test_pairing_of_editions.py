@@ -3,7 +3,7 @@
 import pytest
 
 import covenant_rules as cr
-from covenant_rules.compiled.pairing import pair_measures
+from covenant_rules._engine.compiled.pairing import pair_measures
 
 
 def under(title, heading):

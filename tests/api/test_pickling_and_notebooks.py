@@ -6,9 +6,9 @@ import pickle
 import pytest
 
 import covenant_rules as cr
-import covenant_rules.records.signing  # `__subclasses__` finds its error only once it is imported
+import covenant_rules._records.signing  # `__subclasses__` finds its error only once it is imported
 from covenant_rules import model
-from covenant_rules.text.diagnostics import Span, catalogue, diagnostic
+from covenant_rules._common.diagnostics import Span, catalogue, diagnostic
 
 FOLDER = "specs/kien-giang/khoi-1/2017-illustration"
 

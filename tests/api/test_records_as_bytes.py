@@ -7,7 +7,7 @@ import pytest
 from attrs import evolve
 
 import covenant_rules as cr
-from covenant_rules.records import signing
+from covenant_rules._records import signing
 
 SHEET = {
     "covenant": "thu",

@@ -8,17 +8,17 @@ from functools import cache
 
 from attrs import evolve
 
-from covenant_rules.awards.conclude import Conclusions, conclude
-from covenant_rules.compiled.bloc import Bloc, Registration, Report
-from covenant_rules.compiler.documents.problems import Problems
-from covenant_rules.compiler.documents.yaml_parser import parse_yaml
-from covenant_rules.compiler.policy.builder import compile_policy
-from covenant_rules.files.compiled_definition import read_covenant
-from covenant_rules.rules.registry import Registry
-from covenant_rules.scoring.score import score
-from covenant_rules.scoring.standing import Standings
-from covenant_rules.text.diagnostics import render
-from covenant_rules.text.language import Text
+from covenant_rules._common.diagnostics import render
+from covenant_rules._common.language import Text
+from covenant_rules._compiler.documents.problems import Problems
+from covenant_rules._compiler.documents.yaml_parser import parse_yaml
+from covenant_rules._compiler.policy.builder import compile_policy
+from covenant_rules._engine.awards.conclude import Conclusions, conclude
+from covenant_rules._engine.compiled.bloc import Bloc, Registration, Report
+from covenant_rules._engine.rules.registry import Registry
+from covenant_rules._engine.scoring.score import score
+from covenant_rules._engine.scoring.standing import Standings
+from covenant_rules._load.compiled_definition import read_covenant
 
 SHEET = """
 covenant: vi-du

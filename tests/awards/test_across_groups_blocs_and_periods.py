@@ -274,7 +274,7 @@ def test_a_class_that_asks_for_an_award_is_counted_with_its_members():
 
 def test_reasons_are_worded_on_demand_and_survive_pickling(monkeypatch):
     described = []
-    monkeypatch.setattr("covenant_rules.awards.numbers.phrase", lambda *parts: described.append(parts))
+    monkeypatch.setattr("covenant_rules._engine.awards.numbers.phrase", lambda *parts: described.append(parts))
     conclusions = concluded(UNITS, CLASSES + flag("{rank: 1}", ONE_PLACE))
     assert conclusions.of("a") == ("flag",)
     assert not described

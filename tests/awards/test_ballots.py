@@ -6,8 +6,8 @@ import pytest
 from tests.awards.blocs import concluded, given, states
 from tests.output.reading import word_text
 
-from covenant_rules.office.docx.minutes import write_minutes
-from covenant_rules.office.docx.year import Year
+from covenant_rules._office.docx.minutes import write_minutes
+from covenant_rules._office.docx.year import Year
 
 
 def ballot(

@@ -182,11 +182,11 @@ def test_a_class_stays_open_while_the_points_are_an_interval() -> None:
 @pytest.mark.parametrize(("compare", "wanted"), [("rounded", "xuat-sac"), ("exact", "tot")])
 def test_rounding_may_decide_a_class_so_it_is_stated(compare: str, wanted: str) -> None:
     """89.995 is 90.00 as the sheet rounds it: `compare` says which of the two a limit is held against."""
-    from covenant_rules.awards.conclude import conclude
-    from covenant_rules.compiler.documents.problems import Problems
-    from covenant_rules.compiler.documents.yaml_parser import parse_yaml
-    from covenant_rules.compiler.policy.builder import compile_policy
-    from covenant_rules.scoring.score import score
+    from covenant_rules._compiler.documents.problems import Problems
+    from covenant_rules._compiler.documents.yaml_parser import parse_yaml
+    from covenant_rules._compiler.policy.builder import compile_policy
+    from covenant_rules._engine.awards.conclude import conclude
+    from covenant_rules._engine.scoring.score import score
 
     sheet = bloc({"a": ("49.995", 40)})
     document = parse_yaml(f"covenant: vi-du\ncompare: {compare}\n{DECREE}", "awards.yaml")
@@ -200,8 +200,8 @@ def test_a_veto_that_is_not_known_yet_leaves_the_class_open() -> None:
     from attrs import evolve
     from tests.awards.blocs import with_policy
 
-    from covenant_rules.awards.conclude import conclude
-    from covenant_rules.scoring.score import score
+    from covenant_rules._engine.awards.conclude import conclude
+    from covenant_rules._engine.scoring.score import score
 
     text = (
         DECREE

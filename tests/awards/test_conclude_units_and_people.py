@@ -6,10 +6,10 @@ import pytest
 from attrs import evolve
 from tests.awards.blocs import SHEET, bloc, concluded, given, scored, states, with_policy
 
-from covenant_rules.awards.conclude import Conclusions, conclude
-from covenant_rules.model.policy import Policy
-from covenant_rules.scoring.score import score
-from covenant_rules.text.language import Text
+from covenant_rules._common.language import Text
+from covenant_rules._engine.awards.conclude import Conclusions, conclude
+from covenant_rules._engine.model.policy import Policy
+from covenant_rules._engine.scoring.score import score
 
 TITLE = "title: {vi: X, en: X}"
 FREE = "quota: {at_most: none}"

@@ -11,17 +11,17 @@ from tests.awards.blocs import bloc, concluded, scored, with_policy
 from tests.output.reading import word_text
 
 import covenant_rules as cr
-from covenant_rules.awards.phrases import band_text
-from covenant_rules.awards.words import condition_text, share_text
-from covenant_rules.formula.quantity import Measure, Quantity
-from covenant_rules.formula.table import Band
-from covenant_rules.model.conditions import ANY, AllOf, AnyOf, Held, Marked, Measured, Not, OfUnit
-from covenant_rules.model.policy import AwardRule, Ballot, Denominator, Manner, Policy, Quorum, Share
-from covenant_rules.office.docx.account import write_account
-from covenant_rules.office.docx.minutes import write_minutes
-from covenant_rules.office.docx.terms import agreed_terms
-from covenant_rules.office.docx.year import Year
-from covenant_rules.text.language import Text, words
+from covenant_rules._common.language import Text, words
+from covenant_rules._engine.awards.phrases import band_text
+from covenant_rules._engine.awards.words import condition_text, share_text
+from covenant_rules._engine.formula.quantity import Measure, Quantity
+from covenant_rules._engine.formula.table import Band
+from covenant_rules._engine.model.conditions import ANY, AllOf, AnyOf, Held, Marked, Measured, Not, OfUnit
+from covenant_rules._engine.model.policy import AwardRule, Ballot, Denominator, Manner, Policy, Quorum, Share
+from covenant_rules._office.docx.account import write_account
+from covenant_rules._office.docx.minutes import write_minutes
+from covenant_rules._office.docx.terms import agreed_terms
+from covenant_rules._office.docx.year import Year
 
 UNITS = {"a": 95, "b": 91, "c": 80}
 ONE = "{at_most: 1, order: rank, ties: undecided, unused: lost}"

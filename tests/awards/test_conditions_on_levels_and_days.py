@@ -5,7 +5,7 @@ from tests.support.deciding import award, covenant, gets, policy, share
 
 import covenant_rules as cr
 from covenant_rules import model
-from covenant_rules.awards.words import condition_text
+from covenant_rules._engine.awards.words import condition_text
 
 WORDS = ["kém", "khá", "tốt"]
 

@@ -10,8 +10,8 @@ from tests.support.deciding import HALVES, award, covenant, policy, share
 
 import covenant_rules as cr
 from covenant_rules import model
-from covenant_rules.compiler.documents.in_memory import to_yaml_text
-from covenant_rules.office.xlsx.covenant import bloc_workbook
+from covenant_rules._compiler.documents.in_memory import to_yaml_text
+from covenant_rules._office.xlsx.covenant import bloc_workbook
 
 # A post, and the per cent reached in everything. Criterion 2.1 is the clerks', and 2.2 the leaders'.
 STAFF = {"an": ("clerk", 95), "binh": ("clerk", 60), "chi": ("leader", 90), "dung": ("leader", 70)}

@@ -9,11 +9,11 @@ from pathlib import Path
 import pytest
 from tests.awards.blocs import bloc, concluded, given, with_policy
 
-from covenant_rules.awards import durable
-from covenant_rules.awards.conclude import conclude
-from covenant_rules.cli import run
-from covenant_rules.scoring.score import score
-from covenant_rules.text.diagnostics import InferenceError
+from covenant_rules._common.diagnostics import InferenceError
+from covenant_rules._engine.awards import durable
+from covenant_rules._engine.awards.conclude import conclude
+from covenant_rules._engine.scoring.score import score
+from covenant_rules._office.cli import run
 
 MISSING = not durable.installed() and os.environ.get("COVENANT_RULES_DURABLE") != "required"
 ILLUSTRATED = Path(__file__).parents[2] / "specs" / "kien-giang" / "khoi-1" / "2017-illustration"

@@ -7,7 +7,7 @@ import pytest
 from tests.support.deciding import HALVES, award, covenant, gets, policy, share
 
 import covenant_rules as cr
-from covenant_rules.output.wording.overview import Overview
+from covenant_rules._office.narrative.overview import Overview
 
 LEAVING = ("drop", "rescale", "rescale_sheet")
 SPANS = pytest.mark.parametrize("span", ["no periods", "year", "h2"])

@@ -4,8 +4,8 @@ import pytest
 from tests.files.links.years import BALLOT, award, parts, titled
 
 import covenant_rules as cr
-from covenant_rules.cli import run
-from covenant_rules.compiler.documents.in_memory import to_yaml_text
+from covenant_rules._compiler.documents.in_memory import to_yaml_text
+from covenant_rules._office.cli import run
 
 TITLES = {"a": "UBND xã An Bình", "b": "Xã Tân Hòa", "c": "Phường Tân Hòa"}
 

@@ -10,9 +10,9 @@ from attrs import evolve
 from tests.awards.blocs import bloc, with_policy
 from tests.awards.class_policies import DECREE
 
-from covenant_rules.analysis.impact import Impact, award_changes
-from covenant_rules.cli import run
-from covenant_rules.scoring.score import score
+from covenant_rules._analysis.impact import Impact, award_changes
+from covenant_rules._engine.scoring.score import score
+from covenant_rules._office.cli import run
 
 SPECS = Path(__file__).parents[2] / "specs"
 FLAG = """

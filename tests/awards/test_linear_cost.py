@@ -9,7 +9,7 @@ from attrs import evolve
 from tests.awards.blocs import bloc, with_policy
 
 import covenant_rules as cr
-from covenant_rules.compiler.documents.in_memory import to_yaml_text
+from covenant_rules._compiler.documents.in_memory import to_yaml_text
 
 RULES = """
 vetoed: none

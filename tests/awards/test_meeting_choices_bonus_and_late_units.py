@@ -11,8 +11,8 @@ from hypothesis import strategies as st
 from tests.awards.blocs import SHEET, bloc, codes, concluded, given, states, with_policy, write_year
 
 import covenant_rules as cr
-from covenant_rules.awards.conclude import apply_policy
-from covenant_rules.cli import run
+from covenant_rules._engine.awards.conclude import apply_policy
+from covenant_rules._office.cli import run
 
 ONE = "{at_most: 1, order: rank, ties: undecided, unused: lost}"
 AWARDS = f"""

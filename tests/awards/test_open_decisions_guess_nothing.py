@@ -11,12 +11,12 @@ from hypothesis import settings
 from hypothesis import strategies as st
 from tests.awards.blocs import bloc, report, with_policy
 
-from covenant_rules.awards.conclude import conclude
-from covenant_rules.awards.evaluate import State
-from covenant_rules.awards.selection import Candidate, select
-from covenant_rules.formula.interval import Interval
-from covenant_rules.model.policy import Ties
-from covenant_rules.scoring.score import score
+from covenant_rules._engine.awards.conclude import conclude
+from covenant_rules._engine.awards.evaluate import State
+from covenant_rules._engine.awards.selection import Candidate, select
+from covenant_rules._engine.formula.interval import Interval
+from covenant_rules._engine.model.policy import Ties
+from covenant_rules._engine.scoring.score import score
 
 POLICY = """
 vetoed: yeu

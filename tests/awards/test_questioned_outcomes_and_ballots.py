@@ -7,7 +7,7 @@ from tests.awards.blocs import SHEET, bloc, codes, concluded, given, with_policy
 from tests.support.refusals import opened
 
 import covenant_rules as cr
-from covenant_rules.cli import run
+from covenant_rules._office.cli import run
 
 RANKED = {"a": 97, "b": 95, "c": 93, "d": 91}
 TIED = RANKED | {"b": 97}

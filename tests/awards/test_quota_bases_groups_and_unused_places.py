@@ -7,8 +7,8 @@ from attrs import evolve
 from tests.awards.blocs import bloc, codes, concluded, given, states, with_policy
 from tests.awards.quota_policies import DECREE
 
-from covenant_rules.awards.conclude import conclude
-from covenant_rules.scoring.score import score
+from covenant_rules._engine.awards.conclude import conclude
+from covenant_rules._engine.scoring.score import score
 
 CUT = "rounding: down, order: rank, ties: none, unused: lost"
 BY_POINTS = CUT.replace("rank", "points")

@@ -6,7 +6,7 @@ import pytest
 from tests.awards.blocs import bloc, codes, concluded, given, states
 from tests.awards.quota_policies import DECREE
 
-from covenant_rules.text.diagnostics import SpecError
+from covenant_rules._common.diagnostics import SpecError
 
 
 def award(quota: str, when: str = "[]", more: str = "") -> str:

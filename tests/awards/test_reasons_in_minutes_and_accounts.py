@@ -10,10 +10,10 @@ from tests.awards.blocs import bloc, concluded, scored, with_policy
 from tests.output.reading import word_text
 
 import covenant_rules as cr
-from covenant_rules.office.docx.account import write_account
-from covenant_rules.office.docx.staff_forms import write_form_02
-from covenant_rules.office.docx.year import Year
-from covenant_rules.output.wording import grounds
+from covenant_rules._explain.results import grounds
+from covenant_rules._office.docx.account import write_account
+from covenant_rules._office.docx.staff_forms import write_form_02
+from covenant_rules._office.docx.year import Year
 
 UNITS = {"a": 99, "b": 95, "c": 92, "d": 85, "e": 60}
 REPORT = "reports: [{id: summary, title: Summary, due: 2026-12-10}]\n"

@@ -5,9 +5,9 @@ from tests.support.one_criterion import scored
 from tests.support.small_covenants import COUNT, SHARE, banded, covenant, criterion, percentage
 
 import covenant_rules as cr
-from covenant_rules.office.docx.year import Year
-from covenant_rules.output.wording import awards
-from covenant_rules.output.wording.standings import standings_notes
+from covenant_rules._explain.results import awards
+from covenant_rules._explain.results.standings import standings_notes
+from covenant_rules._office.docx.year import Year
 
 MEASURES = {"rate": SHARE, "debts": {**COUNT, "title": "Debts"}}
 VETOING = covenant([criterion(100, percentage("rate"), banded("debts", {">= 3": 1, "< 3": 0}, "veto"))], MEASURES)

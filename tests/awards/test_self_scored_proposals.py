@@ -8,7 +8,7 @@ from zipfile import ZipFile
 
 import pytest
 
-from covenant_rules.cli import run
+from covenant_rules._office.cli import run
 
 BLOC = Path(__file__).parents[2] / "specs" / "kien-giang" / "khoi-1" / "2017-illustration"
 

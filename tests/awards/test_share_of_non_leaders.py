@@ -6,10 +6,10 @@ from fractions import Fraction
 
 import pytest
 
-from covenant_rules.awards.evaluate import State
-from covenant_rules.awards.reasons import Reason, ShareFound, Verdict, check_shares
-from covenant_rules.model.policy import Facts, Missed, Person, Policy, Share, ShareRule
-from covenant_rules.text.language import Text
+from covenant_rules._common.language import Text
+from covenant_rules._engine.awards.evaluate import State
+from covenant_rules._engine.awards.reasons import Reason, ShareFound, Verdict, check_shares
+from covenant_rules._engine.model.policy import Facts, Missed, Person, Policy, Share, ShareRule
 
 GIVEN, REFUSED, OPEN = State
 TITLE = Text(vi="tỷ lệ người lao động", en="share of workers")

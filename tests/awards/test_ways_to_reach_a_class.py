@@ -9,9 +9,9 @@ import pytest
 from tests.awards.blocs import bloc, with_policy
 from tests.awards.class_policies import DECREE, NGHE_AN
 
-from covenant_rules.analysis.goals import Goal, seek_goal
-from covenant_rules.cli import run
-from covenant_rules.scoring.score import score
+from covenant_rules._analysis.goals import Goal, seek_goal
+from covenant_rules._engine.scoring.score import score
+from covenant_rules._office.cli import run
 
 SPECS = Path(__file__).parents[2] / "specs"
 

@@ -6,9 +6,9 @@ import pytest
 from attrs import evolve
 from tests.awards.blocs import Points, bloc, concluded, scored, with_policy
 
-from covenant_rules.awards.conclude import Conclusions, apply_policy, conclude
-from covenant_rules.scoring.score import score
-from covenant_rules.text.language import Text
+from covenant_rules._common.language import Text
+from covenant_rules._engine.awards.conclude import Conclusions, apply_policy, conclude
+from covenant_rules._engine.scoring.score import score
 
 
 def told(found: Conclusions, name: str, who: str) -> list[str]:

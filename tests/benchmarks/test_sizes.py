@@ -4,10 +4,10 @@ import pytest
 from benchmarks.sizes import CRITERIA, TOO_LARGE_TO_RECORD, YEARS, write_communes
 
 import covenant_rules as cr
-from covenant_rules.cli import run
-from covenant_rules.files.reports.form_layout import form_pages
-from covenant_rules.files.tabular.limits import MAX_LINES
-from covenant_rules.output.data.reports_csv import reports_csv
+from covenant_rules._load.reports.form_layout import form_pages
+from covenant_rules._load.reports_csv import reports_csv
+from covenant_rules._load.tabular.limits import MAX_LINES
+from covenant_rules._office.cli import run
 
 pytestmark = pytest.mark.slow
 

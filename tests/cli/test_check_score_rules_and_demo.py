@@ -10,10 +10,10 @@ from pathlib import Path
 
 import pytest
 
-from covenant_rules.cli import check, demo, main, run
-from covenant_rules.text.language import say
+from covenant_rules._common.language import say
+from covenant_rules._office.cli import check, demo, main, run
 
-COMMAND = [sys.executable, "-c", "import sys; from covenant_rules.cli import main; sys.exit(main())"]
+COMMAND = [sys.executable, "-c", "import sys; from covenant_rules._office.cli import main; sys.exit(main())"]
 LONG = "Trung tâm Phục vụ hành chính công và Ứng dụng chuyển đổi số tỉnh Kiên Giang"
 SHEET = """\
 covenant: thu
@@ -490,7 +490,7 @@ def test_out_into_a_missing_folder(folder, capsys):
 def test_the_place_of_the_result_is_looked_at_before_scoring(name, folder, capsys, monkeypatch):
     """A result that can have no place is refused before anything is scored, in the reader's language."""
     (folder / "folder.json").mkdir()
-    monkeypatch.setattr("covenant_rules.cli.score.score", lambda *_, **__: pytest.fail("it was scored"))
+    monkeypatch.setattr("covenant_rules._office.cli.score.score", lambda *_, **__: pytest.fail("it was scored"))
     assert run(["score", str(folder), "--out", str(folder / name), "--lang", "vi"]) == 1
     err = capsys.readouterr().err
     told = {"result.jsn": ".html, .xlsx", "folder.json": "đó là một thư mục"}
@@ -567,7 +567,7 @@ def test_an_unexpected_exception(folder, monkeypatch, capsys):
 
 def test_a_missing_extra(monkeypatch, capsys):
     """Without the packages of the command line, the command that installs them is shown; exit code 2."""
-    monkeypatch.delitem(sys.modules, "covenant_rules.cli.app", raising=False)
+    monkeypatch.delitem(sys.modules, "covenant_rules._office.cli.app", raising=False)
     monkeypatch.setitem(sys.modules, "cyclopts", None)
     assert main() == 2
     assert "pip install cyclopts rich" in capsys.readouterr().err

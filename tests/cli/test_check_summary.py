@@ -11,7 +11,7 @@ from tests.support.years import load_without_lints, year_of
 
 import covenant_rules as cr
 from covenant_rules import model as m
-from covenant_rules.cli import run
+from covenant_rules._office.cli import run
 
 
 def covenant(target=100, better="higher", source="x", **terms):

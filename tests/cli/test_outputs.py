@@ -6,7 +6,7 @@ import pytest
 
 import covenant_rules as cr
 from covenant_rules import model
-from covenant_rules.cli import run
+from covenant_rules._office.cli import run
 
 COVENANT = cr.covenant_of("Thi đua", [model.Criterion("a", "Tỷ lệ", 100, rule="core.percentage")])
 REPORTS = "unit,a\nan,90\nba,70\n"

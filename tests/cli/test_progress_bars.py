@@ -6,9 +6,9 @@ from pathlib import Path
 
 import pytest
 
-from covenant_rules.cli import progress, run
-from covenant_rules.files.compiled_definition import RECENT_DEFINITIONS
-from covenant_rules.text.progress import track_progress
+from covenant_rules._common.progress import track_progress
+from covenant_rules._load.compiled_definition import RECENT_DEFINITIONS
+from covenant_rules._office.cli import progress, run
 
 YEAR = str(Path(__file__).parents[2] / "specs/kien-giang/khoi-1/2017-illustration")
 HIDE_CURSOR = "\x1b[?25l"

@@ -11,7 +11,7 @@ from pathlib import Path
 
 import pytest
 
-from covenant_rules.cli import run
+from covenant_rules._office.cli import run
 
 DEMO = Path(__file__).parents[2] / "specs" / "kien-giang" / "khoi-1" / "2017-illustration"
 SHEET = """\
@@ -182,7 +182,7 @@ def test_a_flipped_byte_is_named_with_its_part(folder, said, part):
 
 def test_a_forged_result_is_named(folder, said):
     """A record whose results were never computed, but hashed as they should, differs by name."""
-    from covenant_rules.records.record import Record, read, serialize_record
+    from covenant_rules._records.record import Record, read, serialize_record
 
     said("record", "bloc", "--out", "R.json")
     parts = json.loads(json.dumps(dict(read(Path("R.json").read_bytes(), "R.json").parts)))
@@ -344,7 +344,7 @@ def strip_formulas(path):
     """Make the file a record of format 1, which needs its plugins."""
     from tests.records.years import in_format_1
 
-    from covenant_rules.records.record import read, serialize_record
+    from covenant_rules._records.record import read, serialize_record
 
     path.write_bytes(serialize_record(in_format_1(read(path.read_bytes(), path.name))))
 

@@ -6,7 +6,7 @@ import pytest
 
 import covenant_rules as cr
 from covenant_rules import model as m
-from covenant_rules.cli import run
+from covenant_rules._office.cli import run
 
 REMARKS = ["W315"]
 REPORTS = "unit,1.1,2.1,2.2\nan,100,30,90\nbinh,100,25,80\n"

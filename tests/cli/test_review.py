@@ -4,7 +4,7 @@ import json
 
 import pytest
 
-from covenant_rules.cli import run
+from covenant_rules._office.cli import run
 
 SHEET = """\
 covenant: thu

@@ -6,10 +6,10 @@ from pathlib import Path
 
 import pytest
 
-from covenant_rules.cli import app, run, score
-from covenant_rules.cli.app import COMMANDS, application, paragraphs, summaries, vietnamese
-from covenant_rules.cli.screen import folded
-from covenant_rules.output.atomic_write import write_atomically
+from covenant_rules._common.atomic_write import write_atomically
+from covenant_rules._office.cli import app, run, score
+from covenant_rules._office.cli.app import COMMANDS, application, paragraphs, summaries, vietnamese
+from covenant_rules._office.cli.screen import folded
 
 SPECS = Path(__file__).parents[2] / "specs"
 DEMO = SPECS / "kien-giang/khoi-1/2017-illustration"

@@ -10,7 +10,7 @@ YEAR = str(Path(__file__).parents[2] / "specs/kien-giang/khoi-1/2017")
 PROGRAM = """
 import sys
 before = set(sys.modules)
-from covenant_rules.cli import main
+from covenant_rules._office.cli import main
 assert main() == 0
 print(*sys.modules.keys() - before)
 """
@@ -53,7 +53,7 @@ def test_modules_that_a_command_loads(command, libraries, layers):
     assert {name.split(".")[1] for name in own} <= LAYERS | layers
     assert [name for name in own if any(part in name for part in OF_OTHER_FORMATS)] == []
     assert {name.split(".")[2] for name in own if ".office." in name} <= {"backups", "rule_review", "rule_text"}
-    assert command == "check" or "covenant_rules.model.policy" not in own
+    assert command == "check" or "covenant_rules._engine.model.policy" not in own
 
 
 @pytest.mark.slow
@@ -61,4 +61,4 @@ def test_the_words_of_criteria_load_nothing_of_awards():
     program = "import sys; from covenant_rules import rule_in_words; print(*sys.modules)"
     modules = subprocess.check_output([sys.executable, "-c", program], text=True).split()
 
-    assert "covenant_rules.awards" not in modules
+    assert "covenant_rules._engine.awards" not in modules

@@ -2,7 +2,7 @@
 
 import pytest
 
-from covenant_rules.cli import run
+from covenant_rules._office.cli import run
 
 
 @pytest.mark.parametrize(

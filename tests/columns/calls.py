@@ -2,7 +2,7 @@
 
 import sys
 
-from covenant_rules.text.names import name_key
+from covenant_rules._common.names import name_key
 
 
 def count_calls(work):

@@ -7,7 +7,7 @@ from unittest.mock import Mock
 import polars as pl
 
 import covenant_rules as cr
-from covenant_rules.columns.not_plain import NotPlainError
+from covenant_rules._frames.not_plain import NotPlainError
 
 COUNT = {"unit": "count", "low": 0, "high": 900}
 MEASURES = {

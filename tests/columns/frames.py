@@ -6,12 +6,12 @@ from textwrap import dedent
 
 import pyarrow as pa
 
-from covenant_rules.compiled.bloc import Report
-from covenant_rules.files.loader import load
-from covenant_rules.rules.registry import Registry
-from covenant_rules.scoring.cards import score_units
-from covenant_rules.scoring.ranking import rank
-from covenant_rules.text.language import exact_text
+from covenant_rules._common.language import exact_text
+from covenant_rules._engine.compiled.bloc import Report
+from covenant_rules._engine.rules.registry import Registry
+from covenant_rules._engine.scoring.cards import score_units
+from covenant_rules._engine.scoring.ranking import rank
+from covenant_rules._load.loader import load
 
 SHEET = """\
 covenant: thu

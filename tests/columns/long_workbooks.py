@@ -12,7 +12,7 @@ from tests.columns.dirty_tables import AS_IF_LARGE
 from tests.support.shortcuts import OFF, replaced, shortcuts_at_once
 
 import covenant_rules as cr
-from covenant_rules.columns import batch
+from covenant_rules._frames import batch
 
 QUICK, SLOW = "as columns", "unit by unit"
 SWITCH = "columns.workbooks.sheet_xml.FEWEST_ROWS"

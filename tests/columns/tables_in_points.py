@@ -13,8 +13,8 @@ from tests.columns.frames import frame_of
 from tests.support.years import load_without_lints, year_of
 
 import covenant_rules as cr
-from covenant_rules.compiled.switches import id_at_period
-from covenant_rules.text.language import exact_text
+from covenant_rules._common.language import exact_text
+from covenant_rules._engine.compiled.switches import id_at_period
 
 COPIES = 5
 CHANGES = (0,) * 10 + (-1, 1)

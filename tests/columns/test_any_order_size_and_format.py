@@ -19,14 +19,14 @@ from hypothesis import strategies as st
 from tests.columns.calls import SLACK, count_calls
 
 import covenant_rules as cr
-from covenant_rules.columns import batch, tables
-from covenant_rules.columns.exact import plan
-from covenant_rules.columns.reading import sources, spellings, titles, usual_names
-from covenant_rules.files.reports import readers
-from covenant_rules.files.tabular import labels
-from covenant_rules.files.tabular.values import parse_value
-from covenant_rules.formula.quantity import Quantity
-from covenant_rules.text.names import name_key
+from covenant_rules._common.names import name_key
+from covenant_rules._engine.formula.quantity import Quantity
+from covenant_rules._frames import batch, tables
+from covenant_rules._frames.exact import plan
+from covenant_rules._frames.reading import sources, spellings, titles, usual_names
+from covenant_rules._load import report_files as readers
+from covenant_rules._load.tabular import labels
+from covenant_rules._load.tabular.values import parse_value
 
 pytestmark = pytest.mark.bulk
 

@@ -16,10 +16,10 @@ from tests.files.links.years import links_to, year
 from tests.support.small_covenants import SHARE, covenant, criterion, percentage
 
 import covenant_rules as cr
-from covenant_rules.cli import run
-from covenant_rules.columns import batch, tables
-from covenant_rules.columns.exact import plan
-from covenant_rules.columns.reading import sources, titles
+from covenant_rules._frames import batch, tables
+from covenant_rules._frames.exact import plan
+from covenant_rules._frames.reading import sources, titles
+from covenant_rules._office.cli import run
 
 pytestmark = pytest.mark.bulk
 

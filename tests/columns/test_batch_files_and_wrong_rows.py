@@ -19,14 +19,14 @@ import pyarrow.parquet as pq
 import pytest
 
 import covenant_rules as cr
-from covenant_rules.cli import run
-from covenant_rules.columns import batch, tables
-from covenant_rules.columns.reading import sources
-from covenant_rules.columns.reading.sources import FileError
-from covenant_rules.compiled.bloc import Bloc, Registration, Report
-from covenant_rules.output.atomic_write import WriteError, check_writable
-from covenant_rules.text.diagnostics import ReportError
-from covenant_rules.text.language import Text
+from covenant_rules._common.atomic_write import WriteError, check_writable
+from covenant_rules._common.diagnostics import ReportError
+from covenant_rules._common.language import Text
+from covenant_rules._engine.compiled.bloc import Bloc, Registration, Report
+from covenant_rules._frames import batch, tables
+from covenant_rules._frames.reading import sources
+from covenant_rules._frames.reading.sources import FileError
+from covenant_rules._office.cli import run
 
 from .frames import SHEET, expected, got, long_of, number, sheet
 
@@ -394,7 +394,7 @@ def test_a_pipe_is_neither_read_nor_replaced(covenant, tmp_path, source, target,
 KILLED = textwrap.dedent("""
     import os, signal, sys
     import covenant_rules as cr
-    from covenant_rules.columns import tables
+    from covenant_rules._frames import tables
     tables.CHUNK = 50
     cr.batch(cr.load(sys.argv[1]).covenant, sys.argv[2], sys.argv[3], watch=lambda *_: os.kill(os.getpid(), signal.SIGKILL))
 """)

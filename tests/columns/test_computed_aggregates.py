@@ -12,7 +12,7 @@ from tests.support.shortcuts import replaced
 
 import covenant_rules as cr
 from covenant_rules import model
-from covenant_rules.columns.exact.results import exact_column
+from covenant_rules._frames.exact.results import exact_column
 
 SHARE = {"ratio": {"of": "done", "to": "due", "if_zero": 100}, "low": 0, "high": 100}
 MEASURES = {name: model.Measure(name, "money", low=0, high=10**12) for name in ("done", "due")}

@@ -17,12 +17,12 @@ from tests.support.years import year_of
 
 import covenant_rules as cr
 from covenant_rules import model as m
-from covenant_rules.cli import run
-from covenant_rules.columns import tables
-from covenant_rules.columns.exact import plan
-from covenant_rules.columns.scores import layout
-from covenant_rules.formula.rounding import RoundingMode, round_exact
-from covenant_rules.model.terms import rounds_total
+from covenant_rules._engine.formula.rounding import RoundingMode, round_exact
+from covenant_rules._engine.model.terms import rounds_total
+from covenant_rules._frames import tables
+from covenant_rules._frames.exact import plan
+from covenant_rules._frames.scores import layout
+from covenant_rules._office.cli import run
 
 SHOWN = ("bonus", "penalty", "points:", "line:")
 

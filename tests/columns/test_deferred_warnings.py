@@ -8,8 +8,8 @@ import pytest
 from attrs import evolve
 
 import covenant_rules as cr
-from covenant_rules.columns import tables
-from covenant_rules.columns.checking import gaps, given_points
+from covenant_rules._frames import tables
+from covenant_rules._frames.checking import gaps, given_points
 
 ROWS = 5400
 LATE = cr.Criterion("late", "Late", 10, rule="core.declining", with_={"each": 1}, when_missing="zero")

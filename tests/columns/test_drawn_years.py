@@ -12,9 +12,9 @@ from tests.columns.frames import expected, got, rows_of, same
 from tests.support.years import load_without_lints, year_of
 
 import covenant_rules as cr
-from covenant_rules.columns.exact import plan
-from covenant_rules.testing.years.links import draw_linked_year
-from covenant_rules.testing.years.strategy import seeded_tape
+from covenant_rules._frames.exact import plan
+from covenant_rules._testing.years.links import draw_linked_year
+from covenant_rules._testing.years.strategy import seeded_tape
 
 pytestmark = pytest.mark.bulk
 

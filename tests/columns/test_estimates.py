@@ -9,10 +9,10 @@ import polars as pl
 import pytest
 
 import covenant_rules as cr
-from covenant_rules.columns import tables
-from covenant_rules.columns.exact import estimates, program
-from covenant_rules.columns.reading import sources
-from covenant_rules.formula.program import Code
+from covenant_rules._engine.formula.program import Code
+from covenant_rules._frames import tables
+from covenant_rules._frames.exact import estimates, program
+from covenant_rules._frames.reading import sources
 
 POINTS = 5
 HALF = Fraction(1, 2)

@@ -9,7 +9,7 @@ import pytest
 from tests.scoring.years import covenant
 
 import covenant_rules as cr
-from covenant_rules.columns import forks
+from covenant_rules._frames import forks
 
 pytestmark = [
     pytest.mark.slow,

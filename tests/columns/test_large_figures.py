@@ -9,10 +9,10 @@ import pytest
 from tests.columns.frames import expected, got
 
 import covenant_rules as cr
-from covenant_rules.columns import batch, tables
-from covenant_rules.columns.reading.cells import read_cells
-from covenant_rules.columns.reading.names import ColumnMeaning, Kind
-from covenant_rules.formula.quantity import Quantity
+from covenant_rules._engine.formula.quantity import Quantity
+from covenant_rules._frames import batch, tables
+from covenant_rules._frames.reading.cells import read_cells
+from covenant_rules._frames.reading.names import ColumnMeaning, Kind
 
 ROWS = 45
 CHUNK = 20

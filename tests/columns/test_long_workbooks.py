@@ -35,8 +35,8 @@ from tests.support.shortcuts import replaced, shortcuts_at_once
 from tests.support.years import load_without_lints, year_of
 
 import covenant_rules as cr
-from covenant_rules.testing.years.drawing import Feature
-from covenant_rules.text.progress import reporting_progress_to
+from covenant_rules._common.progress import reporting_progress_to
+from covenant_rules._testing.years.drawing import Feature
 
 pytestmark = pytest.mark.bulk
 

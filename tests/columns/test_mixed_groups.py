@@ -19,10 +19,10 @@ from tests.support.years import load_without_lints
 
 import covenant_rules as cr
 from covenant_rules import model as m
-from covenant_rules.columns import scorer
-from covenant_rules.columns.checking import covering_rows
-from covenant_rules.columns.exact.plan import Plan
-from covenant_rules.scoring import compiled
+from covenant_rules._engine.scoring import compiled
+from covenant_rules._frames import scorer
+from covenant_rules._frames.checking import covering_rows
+from covenant_rules._frames.exact.plan import Plan
 
 NAMES = [f"person {number}" for number in range(9)]
 OWN_GROUPS = {"columns.scores.mixed_groups.WORTH_A_PROGRAM": 0}

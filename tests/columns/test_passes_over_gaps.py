@@ -9,11 +9,11 @@ import pytest
 from tests.columns.calls import SLACK, count_calls
 from tests.differential.covenants import differences, draw, ends_of
 
-from covenant_rules.columns.exact import plan
-from covenant_rules.columns.exact.inputs import Inputs
-from covenant_rules.formula import tree
-from covenant_rules.formula.quantity import SWITCH, Quantity
-from covenant_rules.formula.tree import Op, Symbol
+from covenant_rules._engine.formula import tree
+from covenant_rules._engine.formula.quantity import SWITCH, Quantity
+from covenant_rules._engine.formula.tree import Op, Symbol
+from covenant_rules._frames.exact import plan
+from covenant_rules._frames.exact.inputs import Inputs
 
 pytestmark = pytest.mark.bulk
 

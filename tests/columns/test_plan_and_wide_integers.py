@@ -13,18 +13,18 @@ from polars.exceptions import ColumnNotFoundError
 from tests.differential.covenants import ends_of, known_of
 
 import covenant_rules as cr
-from covenant_rules.columns.exact import program
-from covenant_rules.columns.exact.arrays import narrowed
-from covenant_rules.columns.exact.inputs import Inputs
-from covenant_rules.columns.exact.plan import Plan, plan
-from covenant_rules.columns.exact.results import exact_column
-from covenant_rules.columns.exact.wide_rows import partly_wide
-from covenant_rules.formula import tree
-from covenant_rules.formula.interval import Interval
-from covenant_rules.formula.quantity import Quantity
-from covenant_rules.formula.rounding import RoundingMode, round_exact
-from covenant_rules.formula.tree import Op, Symbol
-from covenant_rules.text.language import exact_text
+from covenant_rules._common.language import exact_text
+from covenant_rules._engine.formula import tree
+from covenant_rules._engine.formula.interval import Interval
+from covenant_rules._engine.formula.quantity import Quantity
+from covenant_rules._engine.formula.rounding import RoundingMode, round_exact
+from covenant_rules._engine.formula.tree import Op, Symbol
+from covenant_rules._frames.exact import program
+from covenant_rules._frames.exact.arrays import narrowed
+from covenant_rules._frames.exact.inputs import Inputs
+from covenant_rules._frames.exact.plan import Plan, plan
+from covenant_rules._frames.exact.results import exact_column
+from covenant_rules._frames.exact.wide_rows import partly_wide
 
 SPECS = Path(__file__).parents[2] / "specs"
 R01 = SPECS / "rule-forms" / "R01"

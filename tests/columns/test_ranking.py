@@ -12,14 +12,14 @@ from tests.support import small_covenants as small
 from tests.support.standings import rank
 
 import covenant_rules as cr
-from covenant_rules.columns.exact.results import fraction_column, rounded_range
-from covenant_rules.columns.scores.ranking import BLOC_NUMBER, HIGH, LOW, RANKED, RANKS, TIE, ranks
-from covenant_rules.compiled.covenant import Content, Covenant, Ranking, TieBreaker
-from covenant_rules.formula.interval import Interval
-from covenant_rules.formula.rounding import RoundingMode
-from covenant_rules.model.terms import Combine, Method, Rounding, Stage
-from covenant_rules.scoring.scorecard import Earned, Scorecard, Status
-from covenant_rules.text.language import Text
+from covenant_rules._common.language import Text
+from covenant_rules._engine.compiled.covenant import Content, Covenant, Ranking, TieBreaker
+from covenant_rules._engine.formula.interval import Interval
+from covenant_rules._engine.formula.rounding import RoundingMode
+from covenant_rules._engine.model.terms import Combine, Method, Rounding, Stage
+from covenant_rules._engine.scoring.scorecard import Earned, Scorecard, Status
+from covenant_rules._frames.exact.results import fraction_column, rounded_range
+from covenant_rules._frames.scores.ranking import BLOC_NUMBER, HIGH, LOW, RANKED, RANKS, TIE, ranks
 
 BREAKERS = (TieBreaker("bonus"), TieBreaker("penalty"))
 FINE = st.builds(Fraction, st.integers(-6, 12), st.sampled_from([1, 2, 3, 7, 2**40 + 1, 2**70 + 1]))

@@ -13,14 +13,14 @@ from hypothesis import example, given, settings
 from hypothesis import strategies as st
 
 import covenant_rules as cr
-from covenant_rules.columns import tables
-from covenant_rules.columns.reading import cells
-from covenant_rules.columns.reading.names import ColumnMeaning, Kind
-from covenant_rules.files.tabular.cells import plain_cell
-from covenant_rules.files.tabular.values import parse_value, plain_number_parser
-from covenant_rules.formula.computed_numbers import meant_fraction
-from covenant_rules.formula.quantity import Quantity
-from covenant_rules.text.diagnostics import NumberError
+from covenant_rules._common.diagnostics import NumberError
+from covenant_rules._engine.formula.computed_numbers import meant_fraction
+from covenant_rules._engine.formula.quantity import Quantity
+from covenant_rules._frames import tables
+from covenant_rules._frames.reading import cells
+from covenant_rules._frames.reading.names import ColumnMeaning, Kind
+from covenant_rules._load.tabular.cells import plain_cell
+from covenant_rules._load.tabular.values import parse_value, plain_number_parser
 
 UNDECLARED = Quantity("number", -(10**17), 10**17, 15)
 QUANTITIES = [

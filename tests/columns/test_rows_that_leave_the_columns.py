@@ -15,13 +15,13 @@ from tests.support.small_covenants import COUNT, SHARE, covenant, criterion, per
 from tests.support.years import load_without_lints, year_of
 
 import covenant_rules as cr
-from covenant_rules.columns import batch
-from covenant_rules.columns.exact import plan
-from covenant_rules.columns.reading.spellings import bare_names
-from covenant_rules.columns.reading.usual_names import doubtful_names
-from covenant_rules.files.tabular.labels import _HEADERS, column_role, label_pattern
-from covenant_rules.testing.years.drawing import Feature
-from covenant_rules.text.language import fold_for_search
+from covenant_rules._common.language import fold_for_search
+from covenant_rules._frames import batch
+from covenant_rules._frames.exact import plan
+from covenant_rules._frames.reading.spellings import bare_names
+from covenant_rules._frames.reading.usual_names import doubtful_names
+from covenant_rules._load.tabular.labels import _HEADERS, column_role, label_pattern
+from covenant_rules._testing.years.drawing import Feature
 
 pytestmark = pytest.mark.bulk
 

@@ -17,19 +17,19 @@ from tests.support import strategies as some
 from tests.support.diagnostic_cases import CASES
 
 import covenant_rules as cr
-from covenant_rules.columns.exact.results import exact_column
-from covenant_rules.columns.not_plain import NotPlainError
-from covenant_rules.columns.reading.cells import read_cells
-from covenant_rules.columns.reading.names import ColumnMeaning, Kind
-from covenant_rules.compiled.bloc import Registration
-from covenant_rules.compiler.documents.in_memory import Given
-from covenant_rules.files.loader import load
-from covenant_rules.files.reports.builder import attach_reports
-from covenant_rules.files.reports.readers import read_reports
-from covenant_rules.files.tabular.values import parse_value
-from covenant_rules.formula.quantity import SWITCH, Quantity
-from covenant_rules.text.diagnostics import NumberError, ReportError
-from covenant_rules.text.language import Text, exact_text
+from covenant_rules._common.diagnostics import NumberError, ReportError
+from covenant_rules._common.language import Text, exact_text
+from covenant_rules._compiler.documents.in_memory import Given
+from covenant_rules._engine.compiled.bloc import Registration
+from covenant_rules._engine.formula.quantity import SWITCH, Quantity
+from covenant_rules._frames.exact.results import exact_column
+from covenant_rules._frames.not_plain import NotPlainError
+from covenant_rules._frames.reading.cells import read_cells
+from covenant_rules._frames.reading.names import ColumnMeaning, Kind
+from covenant_rules._load.loader import load
+from covenant_rules._load.report_files import read_reports
+from covenant_rules._load.reports.builder import attach_reports
+from covenant_rules._load.tabular.values import parse_value
 
 from .frames import SHEET, expected, frame_of, got, long_of, number, same, sheet
 

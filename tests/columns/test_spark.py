@@ -27,11 +27,11 @@ from tests.scoring import years
 import covenant_rules as cr
 from covenant_rules import model as m
 from covenant_rules import spark
-from covenant_rules.columns.tasks.spark_tasks import with_task_sums
-from covenant_rules.compiled.bloc import Registration
-from covenant_rules.rules.registry import Registry
-from covenant_rules.text.diagnostics import ReportError
-from covenant_rules.text.language import Text
+from covenant_rules._common.diagnostics import ReportError
+from covenant_rules._common.language import Text
+from covenant_rules._engine.compiled.bloc import Registration
+from covenant_rules._engine.rules.registry import Registry
+from covenant_rules._frames.tasks.spark_tasks import with_task_sums
 
 pyspark = pytest.importorskip("pyspark", reason="the extra [spark] is not installed")
 

@@ -19,10 +19,10 @@ from tests.columns.task_lists import NUMBERS, drawn_rows, officials, write
 from tests.support.years import year_of
 
 import covenant_rules as cr
-from covenant_rules.columns import batch
-from covenant_rules.columns.reading.cells import read_cells
-from covenant_rules.columns.tasks import joined, task_tables
-from covenant_rules.columns.tasks.spark_tasks import summed_tasks
+from covenant_rules._frames import batch
+from covenant_rules._frames.reading.cells import read_cells
+from covenant_rules._frames.tasks import joined, task_tables
+from covenant_rules._frames.tasks.spark_tasks import summed_tasks
 
 TITLES = {
     "unit": "Họ và tên", "period": "Kỳ", "list": "Danh mục", "task": "Nhiệm vụ", "coefficient": "Hệ số",

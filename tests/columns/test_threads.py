@@ -16,8 +16,8 @@ from tests.columns.dirty_tables import AS_IF_LARGE, all_that_is_read, clean_rows
 from tests.support.shortcuts import replaced
 
 import covenant_rules as cr
-from covenant_rules.columns.threads import Threads
-from covenant_rules.text.semantics import undoing, undone
+from covenant_rules._common.semantics import undoing, undone
+from covenant_rules._frames.threads import Threads
 
 
 def with_threads(count, chunk=5):
@@ -114,7 +114,7 @@ def test_threads_know_the_corrections_that_a_replay_has_undone():
 
 @pytest.mark.slow
 def test_the_limit_of_polars_is_ours():
-    program = "from covenant_rules.columns.threads import thread_limit; print(thread_limit())"
+    program = "from covenant_rules._frames.threads import thread_limit; print(thread_limit())"
     environment = os.environ | {"POLARS_MAX_THREADS": "3"}
     assert int(subprocess.check_output([sys.executable, "-c", program], env=environment)) == 3
 

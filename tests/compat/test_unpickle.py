@@ -14,7 +14,7 @@ import yaml
 
 import covenant_rules as cr
 from covenant_rules import model as m
-from covenant_rules.cli import run
+from covenant_rules._office.cli import run
 
 HERE = Path(__file__).parent
 RELEASED = HERE.parent / "released"

@@ -14,7 +14,7 @@ from tests.compiled.schools import COUNT, CRITERIA, MEASURES, PUPILS, REGISTRY, 
 
 import covenant_rules as cr
 from covenant_rules import model
-from covenant_rules.analysis.editions import changes
+from covenant_rules._analysis.editions import changes
 from covenant_rules.plugin import Sector
 
 ROWS = [

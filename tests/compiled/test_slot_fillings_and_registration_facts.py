@@ -8,7 +8,8 @@ from attrs import evolve
 from tests.support.one_criterion import covenant_of
 
 import covenant_rules as cr
-from covenant_rules.compiled.bloc import (
+from covenant_rules._common.language import Text
+from covenant_rules._engine.compiled.bloc import (
     BELOW_FLOOR,
     DAYS_LATE,
     PERIODS,
@@ -18,10 +19,9 @@ from covenant_rules.compiled.bloc import (
     fill,
     registration_facts,
 )
-from covenant_rules.compiled.covenant import Content, Covenant, Criterion, Ranking
-from covenant_rules.formula.rounding import RoundingMode
-from covenant_rules.model.terms import Combine, Method, Rounding, Slot, Stage, Unknown
-from covenant_rules.text.language import Text
+from covenant_rules._engine.compiled.covenant import Content, Covenant, Criterion, Ranking
+from covenant_rules._engine.formula.rounding import RoundingMode
+from covenant_rules._engine.model.terms import Combine, Method, Rounding, Slot, Stage, Unknown
 
 
 def text(words):

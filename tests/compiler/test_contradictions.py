@@ -8,8 +8,8 @@ from tests.support.refusals import opened
 
 import covenant_rules as cr
 from covenant_rules import model as m
-from covenant_rules.cli.sheet import sheet_command
-from covenant_rules.files.definition import definition
+from covenant_rules._load.definition import definition
+from covenant_rules._office.cli.sheet import sheet_command
 
 TOTALS = {"a": 95, "b": 91, "c": 60}
 ONE = {"at_most": 1, "order": "rank", "ties": "undecided", "unused": "lost"}

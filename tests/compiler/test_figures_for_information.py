@@ -11,10 +11,10 @@ from tests.office.docx.provinces import prose, report, summary
 
 import covenant_rules as cr
 from covenant_rules import model
-from covenant_rules.cli import run
-from covenant_rules.output.html.page import render_page
-from covenant_rules.output.wording.pooling import Pooling, pooling_of
-from covenant_rules.wording.quotations import Quotations
+from covenant_rules._explain.rules.quotations import Quotations
+from covenant_rules._office.cli import run
+from covenant_rules._office.html.page import render_page
+from covenant_rules._office.narrative.pooling import Pooling, pooling_of
 
 PLAN = cr.Criterion("plan", "Plan", 100, rule="core.percentage")
 FLAGS = cr.Criterion("flags", "Flags", 0, indicator=model.Indicator("flags", "higher"))

@@ -9,9 +9,9 @@ import pytest
 from tests.support.folders import CORE, HEAD, write
 
 import covenant_rules as cr
-from covenant_rules.files.loader import check, load
+from covenant_rules._common.diagnostics import SpecError
+from covenant_rules._load.loader import check, load
 from covenant_rules.plugin import Number, Points, Quantity, Sector, when
-from covenant_rules.text.diagnostics import SpecError
 
 UNITS = "units: [{unit: a, title: {vi: A, en: A}}, {unit: b, title: {vi: B, en: B}}]\n"
 NAMES = ("vi phạm", "nhắc nhở", "sạch")

@@ -11,13 +11,13 @@ import pytest
 from attrs import evolve
 from tests.awards.blocs import bloc
 
-from covenant_rules.awards.conclude import conclude
-from covenant_rules.compiler.documents.problems import Problems
-from covenant_rules.compiler.documents.yaml_parser import parse_yaml
-from covenant_rules.compiler.policy.builder import compile_policy
-from covenant_rules.output.wording.awards import conclusion_lines, why_lines
-from covenant_rules.scoring.score import score
-from covenant_rules.text.diagnostics import CovenantError
+from covenant_rules._common.diagnostics import CovenantError
+from covenant_rules._compiler.documents.problems import Problems
+from covenant_rules._compiler.documents.yaml_parser import parse_yaml
+from covenant_rules._compiler.policy.builder import compile_policy
+from covenant_rules._engine.awards.conclude import conclude
+from covenant_rules._engine.scoring.score import score
+from covenant_rules._explain.results.awards import conclusion_lines, why_lines
 
 PAGE = Path(__file__).parents[2] / "docs" / "awards.md"
 ODD = ["none", "any", "0", "-1", "1000000", "1e9", "~", "[]", "{}", '""', "next", '">= 0 %"', '"80 ..< 70"']

@@ -11,7 +11,7 @@ from tests.compiled.schools import COUNT, PUPILS, REGISTRY, covenant
 from tests.support.refusals import opened
 
 import covenant_rules as cr
-from covenant_rules.office.xlsx.covenant import bloc_workbook
+from covenant_rules._office.xlsx.covenant import bloc_workbook
 from covenant_rules.plugin import Quantity, Sector
 
 CODES = ("E269", "E270")

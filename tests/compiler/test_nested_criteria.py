@@ -11,8 +11,8 @@ from attrs import evolve
 
 import covenant_rules as cr
 from covenant_rules import model as m
-from covenant_rules.cli import run
-from covenant_rules.compiled.covenant import MAX_HEADINGS
+from covenant_rules._engine.compiled.covenant import MAX_HEADINGS
+from covenant_rules._office.cli import run
 
 UNITS = {"covenant": "k", "units": [{"unit": "u", "title": "U"}]}
 SCORES = {"a": 1, "b": 2.5, "c": 4, "d": 7}

@@ -11,8 +11,8 @@ from tests.support.unset_keys import with_empty_lists, with_nulls
 
 import covenant_rules as cr
 from covenant_rules import model
-from covenant_rules.compiler.documents.in_memory import to_yaml_text
-from covenant_rules.model.values import scalar_text
+from covenant_rules._compiler.documents.in_memory import to_yaml_text
+from covenant_rules._engine.model.values import scalar_text
 from covenant_rules.testing import bloc_years
 
 WRITERS = {

@@ -7,7 +7,7 @@ import pytest
 
 import covenant_rules as cr
 from covenant_rules import model as m
-from covenant_rules.cli import run
+from covenant_rules._office.cli import run
 
 ROWS = [{"unit": "a", "minus": 7.5}, {"unit": "b", "minus": 240}, {"unit": "c", "minus": 0}]
 TOTALS = {"a": 100 - Fraction(75, 10) / 2, "b": 0, "c": 100}

@@ -10,9 +10,9 @@ from hypothesis import strategies as st
 from tests.support.refusals import load_as_read
 
 import covenant_rules as cr
-from covenant_rules.cli import run
-from covenant_rules.office.xlsx.covenant import bloc_workbook
-from covenant_rules.rules.registry import Registry
+from covenant_rules._engine.rules.registry import Registry
+from covenant_rules._office.cli import run
+from covenant_rules._office.xlsx.covenant import bloc_workbook
 
 RULE = {"below": "proportion", "each": 1, "counted": "relative"}
 POLICE = {"use": "police.clearance", "with": {"target": 75}}

@@ -10,10 +10,10 @@ from tests.support.refusals import opened
 from tests.support.slots import RELATIVE, covenant_with, one_slot, slot, year_of
 
 import covenant_rules as cr
-from covenant_rules.compiled.bloc import fill
-from covenant_rules.office.xlsx.covenant import bloc_workbook
-from covenant_rules.wording.methods import Method
-from covenant_rules.wording.slot_rules import indicator_text
+from covenant_rules._engine.compiled.bloc import fill
+from covenant_rules._explain.rules.methods import Method
+from covenant_rules._explain.rules.slot_rules import indicator_text
+from covenant_rules._office.xlsx.covenant import bloc_workbook
 
 MONEY = {"m": {"title": "Thu", "unit": "money", "low": 0, "high": 10**13}}
 RATE = {"m": {"title": "Tỷ lệ", "unit": "percent", "low": 0, "high": 100, "decimals": 2}}

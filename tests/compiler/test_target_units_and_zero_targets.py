@@ -9,8 +9,8 @@ import pytest
 from tests.support.one_criterion import covenant_of, errors, points, scored
 
 import covenant_rules as cr
-from covenant_rules.cli import run
-from covenant_rules.rules.ready import indicator_of
+from covenant_rules._engine.rules.ready import indicator_of
+from covenant_rules._office.cli import run
 
 RULE = {"below": "proportion", "each": 1, "counted": "relative"}
 COUNT = {"unit": "count", "low": 0, "high": 10**6}

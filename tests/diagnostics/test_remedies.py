@@ -22,15 +22,15 @@ import pytest
 from attrs import evolve
 from tests.support.diagnostic_cases import CASES
 
-from covenant_rules.compiled.bloc import Bloc, Report
-from covenant_rules.files.loader import check, inspect_files
-from covenant_rules.files.year_files import Files
-from covenant_rules.formula.interval import Interval, hull
-from covenant_rules.formula.quantity import Measure
-from covenant_rules.rules.registry import Registry
-from covenant_rules.scoring.cards import score_units
-from covenant_rules.text.diagnostics import Diagnostic
-from covenant_rules.text.language import exact_text
+from covenant_rules._common.diagnostics import Diagnostic
+from covenant_rules._common.language import exact_text
+from covenant_rules._engine.compiled.bloc import Bloc, Report
+from covenant_rules._engine.formula.interval import Interval, hull
+from covenant_rules._engine.formula.quantity import Measure
+from covenant_rules._engine.rules.registry import Registry
+from covenant_rules._engine.scoring.cards import score_units
+from covenant_rules._load.loader import check, inspect_files
+from covenant_rules._load.year_files import Files
 
 CORE = Registry.of()
 

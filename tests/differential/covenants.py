@@ -11,18 +11,18 @@ from attrs import evolve, frozen
 from tests.support import trees
 from tests.support.years import plain_bloc
 
-from covenant_rules.columns.exact import plan as columns
-from covenant_rules.columns.exact.inputs import Inputs
-from covenant_rules.columns.exact.plan import Plan, plan
-from covenant_rules.compiled.bloc import fill
-from covenant_rules.compiled.covenant import Group
-from covenant_rules.compiled.switches import Role, split_variable_name
-from covenant_rules.formula.direction import tight_ranges
-from covenant_rules.formula.ends import HIGH_END_SUFFIX, LOW_END_SUFFIX
-from covenant_rules.formula.interval import Interval
-from covenant_rules.formula.table import Table
-from covenant_rules.formula.tree import Apply, Constant, Symbol, arrange, evaluate, substitute
-from covenant_rules.testing.samples import Tape
+from covenant_rules._engine.compiled.bloc import fill
+from covenant_rules._engine.compiled.covenant import Group
+from covenant_rules._engine.compiled.switches import Role, split_variable_name
+from covenant_rules._engine.formula.direction import tight_ranges
+from covenant_rules._engine.formula.ends import HIGH_END_SUFFIX, LOW_END_SUFFIX
+from covenant_rules._engine.formula.interval import Interval
+from covenant_rules._engine.formula.table import Table
+from covenant_rules._engine.formula.tree import Apply, Constant, Symbol, arrange, evaluate, substitute
+from covenant_rules._frames.exact import plan as columns
+from covenant_rules._frames.exact.inputs import Inputs
+from covenant_rules._frames.exact.plan import Plan, plan
+from covenant_rules._testing.samples import Tape
 
 BEYOND = (2**31 + 1, 2**53 - 1, 2**53 + 1, 2**62 - 1, 2**63, 2**70 + 1)
 KINDS = ("plain", "plain", "plain", "algebra", "algebra", "wide", "outside", "missing", "missing")

@@ -7,10 +7,10 @@ from pathlib import Path
 import pytest
 
 import covenant_rules as cr
-from covenant_rules.columns.exact.plan import plan
-from covenant_rules.compiled.bloc import fill
-from covenant_rules.scoring.cards import score_units
-from covenant_rules.scoring.evidence import BlocEvidence, known_values
+from covenant_rules._engine.compiled.bloc import fill
+from covenant_rules._engine.scoring.cards import score_units
+from covenant_rules._engine.scoring.evidence import BlocEvidence, known_values
+from covenant_rules._frames.exact.plan import plan
 
 from .covenants import ends_of, known_of
 

@@ -10,7 +10,7 @@ from datetime import datetime
 import openpyxl
 from tests.office.forms import person
 
-from covenant_rules.text.language import id_of
+from covenant_rules._common.language import id_of
 
 from .pages import DOCS, FENCE, blocks
 

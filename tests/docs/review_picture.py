@@ -10,7 +10,7 @@ from tempfile import TemporaryDirectory
 import openpyxl
 from PIL import Image, ImageOps
 
-from covenant_rules.cli import run
+from covenant_rules._office.cli import run
 
 from .pages import DOCS
 from .sample_table import SAMPLE

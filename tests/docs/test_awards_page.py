@@ -8,9 +8,9 @@ from pathlib import Path
 import pytest
 from tests.awards.blocs import bloc, with_policy
 
-from covenant_rules.awards.conclude import conclude
-from covenant_rules.output.wording.awards import conclusion_lines
-from covenant_rules.scoring.score import score
+from covenant_rules._engine.awards.conclude import conclude
+from covenant_rules._engine.scoring.score import score
+from covenant_rules._explain.results.awards import conclusion_lines
 
 DOCS = Path(__file__).parents[2] / "docs"
 PAGE = (DOCS / "awards.md").read_text(encoding="utf-8")

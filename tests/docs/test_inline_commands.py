@@ -9,7 +9,7 @@ from importlib.util import find_spec
 
 import pytest
 
-from covenant_rules.cli.app import application
+from covenant_rules._office.cli.app import application
 
 from .pages import ROOT, markdown_files
 

@@ -10,15 +10,15 @@ from operator import attrgetter
 import pytest
 
 from covenant_rules import load, plugin, score
-from covenant_rules.formula.algebra import WORDS
-from covenant_rules.formula.quantity import Unit
-from covenant_rules.output import formats
+from covenant_rules._common.diagnostics import catalogue
+from covenant_rules._engine.formula.algebra import WORDS
+from covenant_rules._engine.formula.quantity import Unit
+from covenant_rules._engine.rules.loading import ENTRY_POINT_GROUP, PluginStatus
+from covenant_rules._office import formats
+from covenant_rules._testing.checks import CHECKS
+from covenant_rules._testing.kit import SECTOR_IS_STABLE
+from covenant_rules._testing.ready_checks import READY_CHECKS
 from covenant_rules.plugin import Sector
-from covenant_rules.rules.loading import ENTRY_POINT_GROUP, PluginStatus
-from covenant_rules.testing.checks import CHECKS
-from covenant_rules.testing.kit import SECTOR_IS_STABLE
-from covenant_rules.testing.ready_checks import READY_CHECKS
-from covenant_rules.text.diagnostics import catalogue
 
 from .pages import DOCS, FENCE, ROOT, Reader, blocks, markdown_files
 

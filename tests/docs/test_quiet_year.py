@@ -5,7 +5,7 @@ import re
 import openpyxl
 import pytest
 
-from covenant_rules.cli import run
+from covenant_rules._office.cli import run
 
 from .official import do, steps
 from .pages import Reader

@@ -8,8 +8,8 @@ import sys
 import pytest
 
 from covenant_rules import Registry
-from covenant_rules.cli.app import COMMANDS
-from covenant_rules.text.diagnostics import catalogue
+from covenant_rules._common.diagnostics import catalogue
+from covenant_rules._office.cli.app import COMMANDS
 
 from .pages import DOCS
 

@@ -9,7 +9,7 @@ from pathlib import Path
 import pytest
 from tests.fuzz.blocs import put_bloc
 
-from covenant_rules.cli import run
+from covenant_rules._office.cli import run
 
 pytestmark = pytest.mark.slow
 
@@ -17,13 +17,13 @@ LIMITED = """
 import resource, signal, sys
 sys.dont_write_bytecode = True  # half a file of bytecode would break every later process
 signal.signal(signal.SIGXFSZ, signal.SIG_IGN)
-from covenant_rules.cli import run
+from covenant_rules._office.cli import run
 resource.setrlimit(resource.RLIMIT_FSIZE, (300, 300))
 sys.exit(run(sys.argv[1:]))
 """
 PLAIN = """
 import sys
-from covenant_rules.cli import run
+from covenant_rules._office.cli import run
 sys.exit(run(sys.argv[1:]))
 """
 # The superuser of Linux may write everywhere; without its capabilities it is a user like any other.

@@ -7,8 +7,8 @@ from pathlib import Path
 import pytest
 from tests.fuzz.blocs import put_bloc
 
-from covenant_rules.cli import run
-from covenant_rules.columns.outcome import Outcome
+from covenant_rules._frames.outcome import Outcome
+from covenant_rules._office.cli import run
 
 pytestmark = pytest.mark.slow
 
@@ -24,7 +24,7 @@ def bloc(tmp_path, monkeypatch):
 
 def meanwhile(monkeypatch, module, change):
     """Let somebody make a *change* between reading and the result, in *module*."""
-    home = import_module(f"covenant_rules.cli.{module}")
+    home = import_module(f"covenant_rules._office.cli.{module}")
     original = home.score
 
     def score(*arguments, **options):
@@ -106,7 +106,7 @@ def test_no_other_command_has_a_result_of_files_that_changed(command, tmp_path, 
     )
     Path("evidence.csv").write_text("unit,emulation_plan\ncong-an-tinh,10\n", encoding="utf-8")
     sheet = Path("bloc/covenant.yaml")
-    home = import_module(f"covenant_rules.cli.{module}")
+    home = import_module(f"covenant_rules._office.cli.{module}")
     original = getattr(home, step)
 
     def changed(*arguments, **options):

@@ -13,9 +13,9 @@ from attrs import evolve
 from tests.fuzz.blocs import UNITS, put_bloc
 from tests.fuzz.kinds import KINDS
 
-from covenant_rules.cli import run
-from covenant_rules.output.data.standings_csv import escape_for_spreadsheet
-from covenant_rules.records.record import read, serialize_record
+from covenant_rules._office.cli import run
+from covenant_rules._office.data.standings_csv import escape_for_spreadsheet
+from covenant_rules._records.record import read, serialize_record
 
 pytestmark = pytest.mark.slow
 

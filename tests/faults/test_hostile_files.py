@@ -15,7 +15,7 @@ import pytest
 from tests.fuzz.blocs import HEAD, put_bloc
 from tests.support.patience import SECONDS
 
-from covenant_rules.files.tabular.limits import MAX_LINES, MAX_PLAIN_LINES
+from covenant_rules._load.tabular.limits import MAX_LINES, MAX_PLAIN_LINES
 
 pytestmark = pytest.mark.slow
 

@@ -9,10 +9,10 @@ from tests.fuzz.execute import Executor
 from tests.fuzz.kinds import KINDS
 from tests.support.patience import SECONDS
 
-from covenant_rules.cli import run
-from covenant_rules.records import record as form
-from covenant_rules.records.chain import read_record, records_of
-from covenant_rules.records.record import RecordError, read, serialize_record
+from covenant_rules._office.cli import run
+from covenant_rules._records import record as form
+from covenant_rules._records.chain import read_record, records_of
+from covenant_rules._records.record import RecordError, read, serialize_record
 
 pytestmark = pytest.mark.slow
 

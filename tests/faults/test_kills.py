@@ -33,7 +33,7 @@ def test_the_campaign_notices_a_torn_file():
         """
 import sys
 from contextlib import contextmanager
-from covenant_rules.output import atomic_write as files
+from covenant_rules._common import atomic_write as files
 
 @contextmanager
 def in_place(path, data):

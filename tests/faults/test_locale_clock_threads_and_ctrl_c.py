@@ -14,15 +14,15 @@ from pathlib import Path
 import pytest
 from tests.fuzz.blocs import ILLUSTRATION, ROOT, put_bloc
 
-from covenant_rules.files.loader import load
-from covenant_rules.output.atomic_write import write_atomically
-from covenant_rules.rules.registry import Registry
-from covenant_rules.scoring.score import score
+from covenant_rules._common.atomic_write import write_atomically
+from covenant_rules._engine.rules.registry import Registry
+from covenant_rules._engine.scoring.score import score
+from covenant_rules._load.loader import load
 
 pytestmark = pytest.mark.slow
 
 SOURCE = ROOT / "src" / "covenant_rules"
-COMMAND = "import sys; from covenant_rules.cli import main; sys.exit(main())"
+COMMAND = "import sys; from covenant_rules._office.cli import main; sys.exit(main())"
 
 
 def program(*arguments, source=COMMAND, options=(), **environment):
@@ -186,7 +186,7 @@ def test_ctrl_c_while_the_temporary_file_is_made_leaves_nothing(tmp_path, monkey
 
 READY = """
 import signal, sys
-from covenant_rules.cli import main
+from covenant_rules._office.cli import main
 signal.signal(signal.SIGINT, signal.default_int_handler)
 sys.stdout.write("ready\\n"); sys.stdout.flush()
 sys.exit(main())

@@ -8,16 +8,16 @@ from pathlib import Path
 import pytest
 from tests.fuzz.blocs import put_bloc
 
-from covenant_rules.cli import run
-from covenant_rules.cli.blocs import opened
-from covenant_rules.files.loader import load
-from covenant_rules.files.year_files import Files
-from covenant_rules.output.atomic_write import create_atomically
-from covenant_rules.records.chain import append_record, read_record, records_of
-from covenant_rules.records.record import RecordError, broken_link_error, serialize_record
-from covenant_rules.records.replay import make_record
-from covenant_rules.rules.registry import Registry
-from covenant_rules.text.diagnostics import SpecError
+from covenant_rules._common.atomic_write import create_atomically
+from covenant_rules._common.diagnostics import SpecError
+from covenant_rules._engine.rules.registry import Registry
+from covenant_rules._load.loader import load
+from covenant_rules._load.year_files import Files
+from covenant_rules._office.cli import run
+from covenant_rules._office.cli.blocs import opened
+from covenant_rules._records.chain import append_record, read_record, records_of
+from covenant_rules._records.record import RecordError, broken_link_error, serialize_record
+from covenant_rules._records.replay import make_record
 
 pytestmark = pytest.mark.slow
 
@@ -25,7 +25,7 @@ WRITERS, EACH = 8, 12
 WRITER = """
 import sys
 from pathlib import Path
-from covenant_rules.records.chain import append_record, read_record
+from covenant_rules._records.chain import append_record, read_record
 record, folder = read_record(Path(sys.argv[1])), Path(sys.argv[2])
 sys.stdout.write("ready\\n"); sys.stdout.flush(); sys.stdin.readline()
 for _ in range(int(sys.argv[3])):
@@ -215,7 +215,7 @@ def test_a_file_that_changes_meanwhile_is_noticed(tmp_path, monkeypatch):
 
         return score
 
-    from covenant_rules.records import replay
+    from covenant_rules._records import replay
 
     original = replay.score
     for text in (right + b"\n", right.replace(b"8", b"7"), b""):
@@ -233,7 +233,7 @@ def test_a_file_that_changes_meanwhile_is_noticed(tmp_path, monkeypatch):
 def test_a_file_that_vanishes_meanwhile_is_noticed(tmp_path, monkeypatch):
     """A file that is gone when its record is made is named too."""
     files = Files.of(put_bloc(tmp_path / "bloc"))
-    from covenant_rules.records import replay
+    from covenant_rules._records import replay
 
     original = replay.score
 

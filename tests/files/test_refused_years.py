@@ -10,11 +10,11 @@ from tests.support.refusals import opened
 
 import covenant_rules as cr
 from covenant_rules import model as m
-from covenant_rules.cli import run
-from covenant_rules.compiler.covenant.lints import YEAR_REVERSED
-from covenant_rules.records.texts import load_texts
-from covenant_rules.text import refusals
-from covenant_rules.text.diagnostics import MAX_PROBLEMS, Findings, catalogue, diagnostic
+from covenant_rules._common import refusals
+from covenant_rules._common.diagnostics import MAX_PROBLEMS, Findings, catalogue, diagnostic
+from covenant_rules._compiler.covenant.lints import YEAR_REVERSED
+from covenant_rules._office.cli import run
+from covenant_rules._records.texts import load_texts
 
 ROWS = [{"unit": "a", "c": 90}, {"unit": "b", "c": 80}]
 RATE = m.Criterion("c", "Files on time", 100, rule="core.percentage")

@@ -7,7 +7,7 @@ import yaml
 
 import covenant_rules as cr
 from covenant_rules import model
-from covenant_rules.files import year_parts
+from covenant_rules._load import year_parts
 
 pytestmark = pytest.mark.slow
 PARTS = ("registrations.yaml", "links.yaml", "awards.yaml")

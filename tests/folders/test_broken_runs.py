@@ -14,7 +14,7 @@ pytestmark = [pytest.mark.slow, pytest.mark.skipif(sys.platform != "linux", reas
 # A shell's background job would hand down an ignored Ctrl-C.
 COMMAND = """
 import signal, sys
-from covenant_rules.cli import main
+from covenant_rules._office.cli import main
 signal.signal(signal.SIGINT, signal.default_int_handler)
 sys.exit(main())
 """

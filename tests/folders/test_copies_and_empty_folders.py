@@ -7,7 +7,7 @@ import pytest
 from tests.support.percent_years import write_year
 
 import covenant_rules as cr
-from covenant_rules.files.folder_search import folders_under
+from covenant_rules._load.folder_search import folders_under
 
 FIRST = "unit,done\nan,80\nbinh,90\n"
 CHANGED = "unit,done\nbinh,90\nan,95\n"

@@ -4,10 +4,10 @@ import pytest
 import yaml
 
 import covenant_rules as cr
-from covenant_rules.cli import run
-from covenant_rules.files.compiled_definition import RECENT_DEFINITIONS
-from covenant_rules.files.definition_cache import MAX_NEWCOMERS
-from covenant_rules.testing.worked_cases import COVENANT
+from covenant_rules._load.compiled_definition import RECENT_DEFINITIONS
+from covenant_rules._load.definition_cache import MAX_NEWCOMERS
+from covenant_rules._office.cli import run
+from covenant_rules._testing.worked_cases import COVENANT
 
 
 @pytest.mark.slow

@@ -13,8 +13,8 @@ from tests.support.diagnostic_cases import CASES
 from tests.support.percent_years import write_year
 
 import covenant_rules as cr
-from covenant_rules.cli import run, workers
-from covenant_rules.compiler.covenant import lints
+from covenant_rules._compiler.covenant import lints
+from covenant_rules._office.cli import run, workers
 
 TABLE = """\
 folder,bloc,unit,title,stage,status,total,low,high,rank,class,awards,undecided_classes,undecided_awards,themed,edition,covenant_title
@@ -29,7 +29,7 @@ b,,binh,binh,half_year,pending,,0.00,100.00,,,,,flag,false,2026,Year
 @pytest.fixture(autouse=True)
 def nation(tmp_path, monkeypatch):
     monkeypatch.chdir(tmp_path)
-    monkeypatch.setattr("covenant_rules.cli.score_folders.usable_cores", lambda: 1)
+    monkeypatch.setattr("covenant_rules._office.cli.score_folders.usable_cores", lambda: 1)
     root = Path("2026")
     write_year(root / "a/1", "unit,stage,done\n=1+1,self,95\n=1+1,appraised,75\n")
     write_year(root / "a/2", "unit,done\nan,90\nbinh,90\n", themed=True)
@@ -73,7 +73,9 @@ def test_only_programs_get_advice(nation, monkeypatch):
     monkeypatch.setattr(lints, "check_covenant", lambda _covenant, _registry, problems: problems.add("W315", ()))
     write_year(nation / "c", title="Not yet compiled")
     seen = []
-    monkeypatch.setattr("covenant_rules.cli.score_folders.warn_of_copies", lambda folders: seen.extend(folders) or seen)
+    monkeypatch.setattr(
+        "covenant_rules._office.cli.score_folders.warn_of_copies", lambda folders: seen.extend(folders) or seen
+    )
 
     assert score("--format", "csv") == 0
 
@@ -150,7 +152,7 @@ def test_no_jobs_are_refused():
     [("out.docx", [], "E561"), ("out.xlsx", [], "E592"), ("out.csv", ["--stage", "finale"], "E594")],
 )
 def test_a_refusal_keeps_the_earlier_table(name, options, code, monkeypatch, capsys):
-    monkeypatch.setattr("covenant_rules.office.xlsx.folders.MAX_ROWS", 4)
+    monkeypatch.setattr("covenant_rules._office.xlsx.folders.MAX_ROWS", 4)
     Path(name).write_bytes(b"earlier")
 
     assert score("--out", name, *options) == 1

@@ -10,9 +10,9 @@ from tests.folders.nations import rows_of, write_mixed_nation
 from tests.support.percent_years import write_year
 
 import covenant_rules as cr
-from covenant_rules.cli.workers import worker_pool
-from covenant_rules.files.folder_search import folders_under
-from covenant_rules.folders import scoring
+from covenant_rules._api.folders import scoring
+from covenant_rules._load.folder_search import folders_under
+from covenant_rules._office.cli.workers import worker_pool
 from covenant_rules.testing import bloc_years
 
 

@@ -6,7 +6,7 @@ from concurrent.futures import BrokenExecutor
 
 import pytest
 
-from covenant_rules.cli.workers import worker_pool
+from covenant_rules._office.cli.workers import worker_pool
 
 pytestmark = pytest.mark.slow
 

@@ -2,8 +2,8 @@
 
 from tests.properties.rule_source import HEADER, function_of
 
-from covenant_rules.rules.rule import Origin, build_rule
-from covenant_rules.text.language import Text
+from covenant_rules._common.language import Text
+from covenant_rules._engine.rules.rule import Origin, build_rule
 
 
 def rule_of(body, result="Points", before=""):

@@ -3,8 +3,8 @@
 import math
 from typing import Annotated, Literal
 
-from covenant_rules.formula.quantity import POINTS
-from covenant_rules.formula.reading import Yield
+from covenant_rules._engine.formula.quantity import POINTS
+from covenant_rules._engine.formula.reading import Yield
 from covenant_rules.plugin import (
     Like,
     Number,

@@ -6,9 +6,10 @@ from fractions import Fraction
 import pytest
 
 from covenant_rules import plugin
-from covenant_rules.formula.algebra import Expression, TableSetting, node_of
-from covenant_rules.formula.table import Band, Row, Table
-from covenant_rules.formula.tree import Apply, Constant, Op, Symbol, evaluate
+from covenant_rules._common.diagnostics import FormulaError
+from covenant_rules._engine.formula.algebra import Expression, TableSetting, node_of
+from covenant_rules._engine.formula.table import Band, Row, Table
+from covenant_rules._engine.formula.tree import Apply, Constant, Op, Symbol, evaluate
 from covenant_rules.plugin import (
     all_of,
     any_of,
@@ -29,7 +30,6 @@ from covenant_rules.plugin import (
     steps,
     when,
 )
-from covenant_rules.text.diagnostics import FormulaError
 
 BANDS = Table(("value",), (Row((Band(low=Fraction(90)),), Fraction(5)),), Fraction(0))
 GRID = Table(("row", "column"), (Row((Band(low=Fraction(5)), Band(high=Fraction(1))), Fraction(2)),), Fraction(0))

@@ -6,10 +6,10 @@ import pytest
 from hypothesis import given
 from hypothesis import strategies as st
 
-from covenant_rules.formula.interval import Interval
-from covenant_rules.formula.quantity import Quantity, number_from_text
-from covenant_rules.formula.table import EVERYTHING, Band, Row, Table, coverage
-from covenant_rules.text.diagnostics import NumberError, SpecError
+from covenant_rules._common.diagnostics import NumberError, SpecError
+from covenant_rules._engine.formula.interval import Interval
+from covenant_rules._engine.formula.quantity import Quantity, number_from_text
+from covenant_rules._engine.formula.table import EVERYTHING, Band, Row, Table, coverage
 
 PERCENT = Quantity("percent", low=0, high=100, decimals=2)
 
@@ -301,7 +301,7 @@ def test_a_row_behind_another_is_idle():
 )
 def test_a_table_is_proved_up_to_the_most_probes(rows, most, proved, monkeypatch):
     """Counts from 0 to 2 and from 0 to 3 are 3 × 4 = 12 cells, and each row is looked at in each of them."""
-    monkeypatch.setattr("covenant_rules.formula.table.MOST_PROBES", most)
+    monkeypatch.setattr("covenant_rules._engine.formula.table.MOST_PROBES", most)
     made = Table(("x", "y"), (Row((EVERYTHING, EVERYTHING), Fraction(0)),) * rows, Fraction(0))
     quantities = {"x": Quantity("count", low=0, high=2), "y": Quantity("count", low=0, high=3)}
     if proved:

@@ -5,10 +5,10 @@ from fractions import Fraction
 import pytest
 from tests.formula.bodies import rule_of
 
-from covenant_rules.formula.ranges import range_of
-from covenant_rules.formula.tree import arrange
-from covenant_rules.formula.words import describe_formula
-from covenant_rules.text.diagnostics import CovenantError
+from covenant_rules._common.diagnostics import CovenantError
+from covenant_rules._engine.formula.ranges import range_of
+from covenant_rules._engine.formula.tree import arrange
+from covenant_rules._engine.formula.words import describe_formula
 
 FIGURES = {"share": 92, "done": 3, "due": 0, "change": 0, "hard": "yes", "level": "fair", "target": 90, "points": 10}
 

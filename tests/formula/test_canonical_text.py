@@ -3,10 +3,10 @@
 from fractions import Fraction
 from hashlib import sha256
 
-from covenant_rules.formula.quantity import Quantity
-from covenant_rules.formula.table import Band, Row, Table
-from covenant_rules.formula.tree import Apply, Constant, Op, Symbol
-from covenant_rules.formula.words import canonical_text, fingerprint
+from covenant_rules._engine.formula.quantity import Quantity
+from covenant_rules._engine.formula.table import Band, Row, Table
+from covenant_rules._engine.formula.tree import Apply, Constant, Op, Symbol
+from covenant_rules._engine.formula.words import canonical_text, fingerprint
 
 A = Symbol("a", Quantity("percent", low=0, high=100))
 
@@ -55,7 +55,7 @@ def test_every_difference_shows():
 
 def test_place_is_no_part_of_the_meaning():
     """Where an author wrote a formula changes nothing."""
-    from covenant_rules.text.diagnostics import Span
+    from covenant_rules._common.diagnostics import Span
 
     placed = Apply(Op.ADD, (A, A), None, Span("x.py", 1, 1))
     assert canonical_text(placed) == canonical_text(Apply(Op.ADD, (A, A)))

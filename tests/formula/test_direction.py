@@ -5,12 +5,20 @@ from fractions import Fraction
 
 import pytest
 
-from covenant_rules.formula.direction import FALLING, RISING, STEADY, UNKNOWN, direction, tight_range, tight_ranges
-from covenant_rules.formula.interval import Interval
-from covenant_rules.formula.quantity import Quantity
-from covenant_rules.formula.table import Band, Row, Table
-from covenant_rules.formula.tracer.expression import Expression
-from covenant_rules.formula.tree import Symbol
+from covenant_rules._engine.formula.direction import (
+    FALLING,
+    RISING,
+    STEADY,
+    UNKNOWN,
+    direction,
+    tight_range,
+    tight_ranges,
+)
+from covenant_rules._engine.formula.interval import Interval
+from covenant_rules._engine.formula.quantity import Quantity
+from covenant_rules._engine.formula.table import Band, Row, Table
+from covenant_rules._engine.formula.tracer.expression import Expression
+from covenant_rules._engine.formula.tree import Symbol
 from covenant_rules.plugin import (
     all_of,
     any_of,

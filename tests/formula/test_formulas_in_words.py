@@ -8,12 +8,12 @@ import pytest
 from hypothesis import assume, example, given
 from hypothesis import strategies as st
 
-from covenant_rules.formula.quantity import ANY, Quantity, Unit
-from covenant_rules.formula.rounding import RoundingMode
-from covenant_rules.formula.table import Band, Row, Table
-from covenant_rules.formula.tree import Apply, Constant, Op, Symbol, evaluate
-from covenant_rules.formula.words import Working, describe_formula, workings_of
-from covenant_rules.text.language import Text
+from covenant_rules._common.language import Text
+from covenant_rules._engine.formula.quantity import ANY, Quantity, Unit
+from covenant_rules._engine.formula.rounding import RoundingMode
+from covenant_rules._engine.formula.table import Band, Row, Table
+from covenant_rules._engine.formula.tree import Apply, Constant, Op, Symbol, evaluate
+from covenant_rules._engine.formula.words import Working, describe_formula, workings_of
 
 X, Y, Z = (Symbol(name) for name in "xyz")
 

@@ -4,7 +4,7 @@ from fractions import Fraction
 
 import pytest
 
-from covenant_rules.formula.interval import Interval, hull, maximum, minimum
+from covenant_rules._engine.formula.interval import Interval, hull, maximum, minimum
 
 OPEN = Interval(None, None)
 

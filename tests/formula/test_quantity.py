@@ -6,9 +6,9 @@ from fractions import Fraction
 
 import pytest
 
-from covenant_rules.formula.quantity import ANY, Quantity, Unit, day_text, to_exact_number
-from covenant_rules.text.diagnostics import NumberError, RuleError
-from covenant_rules.text.language import Text
+from covenant_rules._common.diagnostics import NumberError, RuleError
+from covenant_rules._common.language import Text
+from covenant_rules._engine.formula.quantity import ANY, Quantity, Unit, day_text, to_exact_number
 
 PERCENT = Quantity("percent", low=0, high=100, decimals=2)
 LEVELS = Quantity("level", low=0, high=2, names=("khong", "trung_binh", "tot"))

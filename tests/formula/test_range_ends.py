@@ -7,13 +7,19 @@ from random import Random
 import pytest
 from tests.support import trees
 
-from covenant_rules.formula.direction import needs_trial, tight_range
-from covenant_rules.formula.ends import HIGH_END_SUFFIX, LOW_END_SUFFIX, UNBOUNDED_SUFFIX, UNDECIDED, end_formulas
-from covenant_rules.formula.interval import Interval
-from covenant_rules.formula.ranges import range_of, ranges
-from covenant_rules.formula.table import Band, Row, Table
-from covenant_rules.formula.tree import Op, arrange, evaluate, symbols
-from covenant_rules.testing.samples import Tape
+from covenant_rules._engine.formula.direction import needs_trial, tight_range
+from covenant_rules._engine.formula.ends import (
+    HIGH_END_SUFFIX,
+    LOW_END_SUFFIX,
+    UNBOUNDED_SUFFIX,
+    UNDECIDED,
+    end_formulas,
+)
+from covenant_rules._engine.formula.interval import Interval
+from covenant_rules._engine.formula.ranges import range_of, ranges
+from covenant_rules._engine.formula.table import Band, Row, Table
+from covenant_rules._engine.formula.tree import Op, arrange, evaluate, symbols
+from covenant_rules._testing.samples import Tape
 
 pytestmark = pytest.mark.bulk
 

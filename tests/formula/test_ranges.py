@@ -4,12 +4,13 @@ from fractions import Fraction
 
 import pytest
 
-from covenant_rules.formula.interval import Interval
-from covenant_rules.formula.quantity import Quantity
-from covenant_rules.formula.ranges import range_of
-from covenant_rules.formula.table import Band, Row, Table
-from covenant_rules.formula.tracer.expression import Expression
-from covenant_rules.formula.tree import Apply, Op, Symbol
+from covenant_rules._common.diagnostics import RuleError, Span
+from covenant_rules._engine.formula.interval import Interval
+from covenant_rules._engine.formula.quantity import Quantity
+from covenant_rules._engine.formula.ranges import range_of
+from covenant_rules._engine.formula.table import Band, Row, Table
+from covenant_rules._engine.formula.tracer.expression import Expression
+from covenant_rules._engine.formula.tree import Apply, Op, Symbol
 from covenant_rules.plugin import (
     all_of,
     any_of,
@@ -24,7 +25,6 @@ from covenant_rules.plugin import (
     steps,
     when,
 )
-from covenant_rules.text.diagnostics import RuleError, Span
 
 OPEN = Interval(None, None)
 A = Expression(Symbol("a", Quantity("count", low=0, high=10)))

@@ -7,10 +7,10 @@ from math import floor
 
 import pytest
 
-from covenant_rules.formula import rationals
-from covenant_rules.formula.rounding import RoundingMode
-from covenant_rules.formula.table import Band, Row, Table
-from covenant_rules.formula.tree import Op, compute
+from covenant_rules._engine.formula import rationals
+from covenant_rules._engine.formula.rounding import RoundingMode
+from covenant_rules._engine.formula.table import Band, Row, Table
+from covenant_rules._engine.formula.tree import Op, compute
 
 NUMBERS = [Fraction(text) for text in ("-7/3", "-1", "-1/2", "0", "1/6", "1/2", "5/6", "4", "1e30")]
 

@@ -9,12 +9,12 @@ import pytest
 from tests.formula import faulty_rules
 from tests.support.own_rules import declare, function_of
 
-from covenant_rules.formula.quantity import POINTS, Quantity
-from covenant_rules.formula.reading import Like, ParameterKind, Within, read
-from covenant_rules.formula.tree import Apply, Op, Symbol, symbols
-from covenant_rules.rules.rule import Origin, build_rule
-from covenant_rules.text.diagnostics import FormulaError, RuleError
-from covenant_rules.text.language import Text
+from covenant_rules._common.diagnostics import FormulaError, RuleError
+from covenant_rules._common.language import Text
+from covenant_rules._engine.formula.quantity import POINTS, Quantity
+from covenant_rules._engine.formula.reading import Like, ParameterKind, Within, read
+from covenant_rules._engine.formula.tree import Apply, Op, Symbol, symbols
+from covenant_rules._engine.rules.rule import Origin, build_rule
 
 # function: code, what it is called in the message, the word to use
 LESSONS = {

@@ -9,7 +9,7 @@ import pytest
 from hypothesis import example, given
 from hypothesis import strategies as st
 
-from covenant_rules.formula.rounding import _logarithm_bounds, logarithm, root
+from covenant_rules._engine.formula.rounding import _logarithm_bounds, logarithm, root
 
 LEAST, MOST = Fraction(1, 10**30), Fraction(10**30)
 DECIMALS = st.integers(0, 15)

@@ -4,7 +4,7 @@ from fractions import Fraction
 
 import pytest
 
-from covenant_rules.formula.rounding import RoundingMode, round_exact
+from covenant_rules._engine.formula.rounding import RoundingMode, round_exact
 
 # value: half_up, half_even, down, floor, ceiling, all to whole numbers
 WHOLE = {

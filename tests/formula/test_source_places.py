@@ -5,8 +5,8 @@ from types import SimpleNamespace
 
 import pytest
 
-from covenant_rules.formula.places import author_place, definition_place
-from covenant_rules.text.diagnostics import Span
+from covenant_rules._common.diagnostics import Span
+from covenant_rules._engine.formula.places import author_place, definition_place
 
 
 def sample(folder, text):
@@ -44,7 +44,7 @@ def test_the_place_is_that_of_the_words(text, line, column, words, tmp_path):
 
 def test_a_place_of_one_character(tmp_path):
     """A name of one letter that looks something up is a place of one character."""
-    inner = {"author_place": author_place, "__name__": "covenant_rules.formula.helpers"}
+    inner = {"author_place": author_place, "__name__": "covenant_rules._engine.formula.helpers"}
     exec("class Names(dict):\n    def __missing__(self, name):\n        return author_place()", inner)
     names = inner["Names"]()
     path = sample(tmp_path, "b = (a)\n")
@@ -69,7 +69,7 @@ def test_where_python_knows_the_line_alone_the_line_is_the_place(source, length,
 
 def test_where_no_author_called_there_is_no_place(monkeypatch):
     """What this package does on its own, as in a thread without any other code, has no place in an author's source."""
-    frame = SimpleNamespace(f_globals={"__name__": "covenant_rules.formula.helpers"}, f_back=None)
+    frame = SimpleNamespace(f_globals={"__name__": "covenant_rules._engine.formula.helpers"}, f_back=None)
     with monkeypatch.context() as patch:
         patch.setattr("sys._getframe", lambda _: frame)
         found = author_place()
@@ -79,7 +79,7 @@ def test_where_no_author_called_there_is_no_place(monkeypatch):
 def test_frames_of_the_folds_are_passed_over(tmp_path):
     """What this package does for an author is done at the place of the author."""
     path = sample(tmp_path, "found = helper()\n")
-    inner = {"author_place": author_place, "__name__": "covenant_rules.formula.helpers"}
+    inner = {"author_place": author_place, "__name__": "covenant_rules._engine.formula.helpers"}
     exec("def helper():\n    return author_place()", inner)
     names = {"helper": inner["helper"], "__name__": "author"}
     exec(compile(path.read_text(encoding="utf-8"), str(path), "exec"), names)

@@ -4,10 +4,11 @@ from fractions import Fraction
 
 import pytest
 
-from covenant_rules.formula import tree
-from covenant_rules.formula.rounding import RoundingMode
-from covenant_rules.formula.table import Band, Row, Table
-from covenant_rules.formula.tree import (
+from covenant_rules._common.diagnostics import Span
+from covenant_rules._engine.formula import tree
+from covenant_rules._engine.formula.rounding import RoundingMode
+from covenant_rules._engine.formula.table import Band, Row, Table
+from covenant_rules._engine.formula.tree import (
     ONE,
     ZERO,
     Apply,
@@ -21,7 +22,6 @@ from covenant_rules.formula.tree import (
     substitute,
     symbols,
 )
-from covenant_rules.text.diagnostics import Span
 
 X, Y, Z = (Symbol(name) for name in "xyz")
 

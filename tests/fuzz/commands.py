@@ -29,17 +29,18 @@ from unittest.mock import patch
 
 from tests.fuzz.years import Year, draw
 
-from covenant_rules import cli, files
-from covenant_rules.cli.batch import batch_command
-from covenant_rules.cli.check import check_command
-from covenant_rules.cli.explain import explain_command
-from covenant_rules.cli.record import record_command, verify_command
-from covenant_rules.cli.score import score_command
-from covenant_rules.cli.screen import show
-from covenant_rules.compiler.covenant import lints
-from covenant_rules.files.loader import inspect_files
-from covenant_rules.rules.registry import Registry
-from covenant_rules.text.diagnostics import CovenantError
+from covenant_rules import _load as files
+from covenant_rules._common.diagnostics import CovenantError
+from covenant_rules._compiler.covenant import lints
+from covenant_rules._engine.rules.registry import Registry
+from covenant_rules._load.loader import inspect_files
+from covenant_rules._office import cli
+from covenant_rules._office.cli.batch import batch_command
+from covenant_rules._office.cli.check import check_command
+from covenant_rules._office.cli.explain import explain_command
+from covenant_rules._office.cli.record import record_command, verify_command
+from covenant_rules._office.cli.score import score_command
+from covenant_rules._office.cli.screen import show
 
 SHRINKING = 60  # seconds of processor time for a smaller bloc-year
 

@@ -119,8 +119,8 @@ class Executor:
     """Runs inputs one after the other in this process."""
 
     def __init__(self) -> None:
-        from covenant_rules import cli
-        from covenant_rules.rules.registry import Registry
+        from covenant_rules._engine.rules.registry import Registry
+        from covenant_rules._office import cli
 
         self.cli, self.watch = cli, Watch()
         registry = Registry.discover()  # a value, the same for every input but those about plugins

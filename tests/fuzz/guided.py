@@ -27,7 +27,7 @@ from tests.fuzz.kinds import KINDS
 from tests.fuzz.mutate import hostile_bytes
 
 SLOWER = 3
-APART = ("covenant_rules.__main__", "covenant_rules.columns.spark", "covenant_rules.testing")  # not what a command runs
+APART = ("covenant_rules.__main__", "covenant_rules._frames.spark", "covenant_rules.testing")  # not what a command runs
 FOUND = Path(__file__).parents[1] / "corpus"
 
 

@@ -72,7 +72,7 @@ class Victim:
 
 def victims(folder: Path, only: str = "") -> Iterator[Victim]:
     """Yield every command that writes a file, ready to be killed in *folder*."""
-    from covenant_rules.output.formats import format_names
+    from covenant_rules._office.formats import format_names
 
     before, after = put_bloc(folder / "before"), put_bloc(folder / "after", first=3)
     chain = folder / "chain"
@@ -193,7 +193,7 @@ def _asked(bloc: Path) -> Path:
 
 
 def _command(arguments: Sequence[str], hook: Hook | None = None) -> int:
-    from covenant_rules.cli import run as command
+    from covenant_rules._office.cli import run as command
 
     if hook is not None:
         sys.addaudithook(hook)

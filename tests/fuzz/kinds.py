@@ -82,8 +82,8 @@ def linked(file: str) -> Sequence[Folder]:
     from tempfile import TemporaryDirectory
 
     from covenant_rules import Registry, definition
-    from covenant_rules.office.xlsx.covenant import bloc_workbook
-    from covenant_rules.testing.years.strategy import draw_year, seeded_tape
+    from covenant_rules._office.xlsx.covenant import bloc_workbook
+    from covenant_rules._testing.years.strategy import draw_year, seeded_tape
 
     bases = []
     for seed in range(6):
@@ -112,7 +112,7 @@ def workbooks() -> Sequence[Folder]:
 
     from openpyxl import Workbook
 
-    from covenant_rules.cli import run
+    from covenant_rules._office.cli import run
 
     (base,) = small()
     book = Workbook()
@@ -217,10 +217,10 @@ def records() -> Sequence[Folder]:
 
     from tests.fuzz.blocs import put_bloc
 
-    from covenant_rules.files.loader import load
-    from covenant_rules.records.record import serialize_record
-    from covenant_rules.records.replay import make_record
-    from covenant_rules.rules.registry import Registry
+    from covenant_rules._engine.rules.registry import Registry
+    from covenant_rules._load.loader import load
+    from covenant_rules._records.record import serialize_record
+    from covenant_rules._records.replay import make_record
 
     with TemporaryDirectory() as name:
         bloc = load(put_bloc(Path(name)), registry=Registry.of())
@@ -232,7 +232,7 @@ def records() -> Sequence[Folder]:
 @cache
 def keys() -> Sequence[Folder]:
     """Return a pair of keys beside a signed record."""
-    from covenant_rules.records.signing import new_keys
+    from covenant_rules._records.signing import new_keys
 
     private, public = new_keys()
     return ({**records()[0], **small()[0], "key.pem": public}, {**records()[0], **small()[0], "key.pem": private})

@@ -37,7 +37,7 @@ PRINTED = {
 
 def outputs(*, quick: bool = False) -> Iterator[tuple[str, bytes]]:
     """Yield the name and the bytes of every output of every command; needs the extras that it uses."""
-    from covenant_rules.output.formats import format_names
+    from covenant_rules._office.formats import format_names
 
     for name, arguments in PRINTED.items():
         if not quick or name in ("check", "explain"):
@@ -53,7 +53,7 @@ def outputs(*, quick: bool = False) -> Iterator[tuple[str, bytes]]:
 
 def _printed(arguments: Sequence[str]) -> bytes:
     """Return the exit code of a command and what it says on stdout and on stderr."""
-    from covenant_rules.cli import run
+    from covenant_rules._office.cli import run
 
     out, err = StringIO(), StringIO()
     with redirect_stdout(out), redirect_stderr(err):

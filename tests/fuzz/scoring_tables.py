@@ -54,7 +54,7 @@ def scoring_tables(name: str) -> Sequence[Mapping[str, bytes]]:
     """Return the table as the file *name*, beside the covenant that it prints."""
     from docx import Document
 
-    from covenant_rules.office.drafting.draft import import_table
+    from covenant_rules._office.drafting.draft import import_table
 
     data = TABLE.encode()
     if name.endswith(".docx"):

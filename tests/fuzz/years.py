@@ -7,7 +7,7 @@ from typing import Any
 
 from tests.support.years import core
 
-from covenant_rules.testing.years.strategy import draw_year, seeded_tape
+from covenant_rules._testing.years.strategy import draw_year, seeded_tape
 
 Year = dict[str, Any]  # the files of a bloc-year by name: trees, and the lines of its reports
 

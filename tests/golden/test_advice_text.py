@@ -5,7 +5,7 @@ from pathlib import Path
 
 import pytest
 
-from covenant_rules.cli import run
+from covenant_rules._office.cli import run
 
 FOLDER = Path(__file__).parents[2] / "specs" / "kien-giang" / "khoi-1" / "2017-illustration"
 GOLDEN = Path(__file__).parent / "advice"

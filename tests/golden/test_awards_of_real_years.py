@@ -9,12 +9,12 @@ from pathlib import Path
 import pytest
 
 import covenant_rules as cr
-from covenant_rules.awards.conclude import Conclusions, conclude
-from covenant_rules.cli import run
-from covenant_rules.files.loader import load
-from covenant_rules.output.wording.awards import conclusion_lines, why_lines
-from covenant_rules.scoring.score import score
-from covenant_rules.text.language import Language
+from covenant_rules._common.language import Language
+from covenant_rules._engine.awards.conclude import Conclusions, conclude
+from covenant_rules._engine.scoring.score import score
+from covenant_rules._explain.results.awards import conclusion_lines, why_lines
+from covenant_rules._load.loader import load
+from covenant_rules._office.cli import run
 
 ROOT = Path(__file__).parents[2]
 GOLDEN = Path(__file__).parent / "awards"
@@ -153,7 +153,7 @@ def test_what_cannot_be_answered_is_said(
 @pytest.mark.slow
 def test_a_record_holds_the_conclusions(tmp_path: Path, capsys: pytest.CaptureFixture[str]) -> None:
     """`record` keeps who gets what; `verify` recomputes it, and names what differs."""
-    from covenant_rules.records.record import Record, read, serialize_record
+    from covenant_rules._records.record import Record, read, serialize_record
 
     file = tmp_path / "record.json"
     assert run(["record", str(ROOT / "specs" / BLOC), "--out", str(file)]) == 0

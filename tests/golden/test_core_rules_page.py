@@ -9,8 +9,8 @@ from tests.docs.pages import DOCS, blocks
 from tests.support.years import core
 
 import covenant_rules as cr
-from covenant_rules.cli import run
-from covenant_rules.cli.rule_examples import examples_of
+from covenant_rules._office.cli import run
+from covenant_rules._office.cli.rule_examples import examples_of
 
 PAGES = {"en": DOCS / "core-rules.md", "vi": DOCS / "vi/quy-tac-chung.md"}
 RULES_HEADER = {"en": "| write | the covenant then says |", "vi": "| cách viết | giao ước sẽ ghi |"}

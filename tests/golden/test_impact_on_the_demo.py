@@ -9,7 +9,7 @@ from pathlib import Path
 
 import pytest
 
-from covenant_rules.cli import run
+from covenant_rules._office.cli import run
 
 DEMO = Path(__file__).parents[2] / "specs" / "kien-giang" / "khoi-1" / "2017-illustration"
 

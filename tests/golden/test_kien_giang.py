@@ -16,11 +16,11 @@ from pathlib import Path
 import pytest
 
 import covenant_rules as cr
-from covenant_rules.cli import run
-from covenant_rules.files.loader import check
-from covenant_rules.output.data.standings import standings_data
-from covenant_rules.rules.registry import ALLOWED_PLUGINS_VARIABLE, Registry
-from covenant_rules.text.diagnostics import SpecError
+from covenant_rules._common.diagnostics import SpecError
+from covenant_rules._engine.rules.registry import ALLOWED_PLUGINS_VARIABLE, Registry
+from covenant_rules._explain.results.data import standings_data
+from covenant_rules._load.loader import check
+from covenant_rules._office.cli import run
 
 SPECS = Path(__file__).parents[2] / "specs" / "kien-giang"
 BLOC, CLUSTER = "khoi-1/2017", "cum-1/2017"

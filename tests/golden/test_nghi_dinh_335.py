@@ -10,7 +10,7 @@ import pytest
 from docx import Document
 
 import covenant_rules as cr
-from covenant_rules.cli import run
+from covenant_rules._office.cli import run
 
 YEAR = Path(__file__).parents[2] / "specs" / "nghi-dinh-335" / "2026"
 MONTHS = range(1, 13)

@@ -15,7 +15,7 @@ from pydantic import BaseModel, Field
 
 import covenant_rules as cr
 from covenant_rules import model as m
-from covenant_rules.model import converters, links, policy, terms
+from covenant_rules._engine.model import converters, links, policy, terms
 from covenant_rules.plugin import Number, Points, Quantity, Sector
 
 SHARE = m.Measure("Share", "percent", low=0, high=100)

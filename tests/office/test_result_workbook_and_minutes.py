@@ -13,12 +13,12 @@ import pytest
 from attrs import evolve
 from tests.office.forms import sheet
 
-from covenant_rules.files.loader import load
-from covenant_rules.office.docx.minutes import minutes
-from covenant_rules.office.xlsx.standings import standings_workbook
-from covenant_rules.office.xlsx.writer import as_number
-from covenant_rules.scoring.score import score
-from covenant_rules.text.language import Text
+from covenant_rules._common.language import Text
+from covenant_rules._engine.scoring.score import score
+from covenant_rules._load.loader import load
+from covenant_rules._office.docx.minutes import minutes
+from covenant_rules._office.xlsx.standings import standings_workbook
+from covenant_rules._office.xlsx.writer import as_number
 
 SPECS = Path(__file__).parents[2] / "specs"
 KHOI_1 = SPECS / "kien-giang" / "khoi-1"

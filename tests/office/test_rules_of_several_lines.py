@@ -7,7 +7,7 @@ from openpyxl import load_workbook
 from tests.support.listed_rules import bloc_of, by_area, sittings
 
 import covenant_rules as cr
-from covenant_rules.office.xlsx.form import form
+from covenant_rules._office.xlsx.form import form
 
 HIGHEST_ROW = 409  # points, in Excel
 

@@ -3,7 +3,7 @@
 from pathlib import Path
 
 import covenant_rules as cr
-from covenant_rules.output.html.page import render_page
+from covenant_rules._office.html.page import render_page
 
 SPECS = Path(__file__).parents[2] / "specs" / "kien-giang" / "khoi-1"
 ATTACKS = (

@@ -63,4 +63,4 @@ def visit(browser, pages):
 @pytest.fixture
 def as_a_large_bloc(monkeypatch):
     """Reports count units by their points only where they cannot name them all."""
-    monkeypatch.setattr("covenant_rules.output.wording.overview.MAX_LISTED", 1)
+    monkeypatch.setattr("covenant_rules._office.narrative.overview.MAX_LISTED", 1)

@@ -10,9 +10,9 @@ import openpyxl
 from rich.console import Console
 
 import covenant_rules as cr
-from covenant_rules.office.docx.account import write_account
-from covenant_rules.office.docx.year import Year
-from covenant_rules.output.terminal.standings import StandingsTable
+from covenant_rules._office.docx.account import write_account
+from covenant_rules._office.docx.year import Year
+from covenant_rules._office.terminal.standings import StandingsTable
 
 
 def number(text):

@@ -15,10 +15,10 @@ from tests.properties.effort import seeded
 
 import covenant_rules as cr
 from covenant_rules import model as m
-from covenant_rules.cli.papers import papers_command
-from covenant_rules.office.docx.account import write_account
-from covenant_rules.office.docx.year import Year
-from covenant_rules.output.wording.overview import Overview
+from covenant_rules._office.cli.papers import papers_command
+from covenant_rules._office.docx.account import write_account
+from covenant_rules._office.docx.year import Year
+from covenant_rules._office.narrative.overview import Overview
 from covenant_rules.testing import bloc_years
 
 NAMES = ("An", "Binh", "Cam", "Dong")

@@ -11,11 +11,11 @@ from attrs import evolve
 from tests.output.blocs import REPORTS, SHEET, SPECS, UNITS, write_hostile
 
 import covenant_rules as cr
-from covenant_rules.analysis.reasons import find_loss_reasons
-from covenant_rules.output.html.markup import both, coded
-from covenant_rules.output.html.page import Scope, missing_items, render_page, spread
-from covenant_rules.output.wording.advice import reasons_sections
-from covenant_rules.text.language import Text
+from covenant_rules._analysis.reasons import find_loss_reasons
+from covenant_rules._common.language import Text
+from covenant_rules._office.html.markup import both, coded
+from covenant_rules._office.html.page import Scope, missing_items, render_page, spread
+from covenant_rules._office.narrative.advice import reasons_sections
 
 MODERATE = 400_000  # bytes; the demo's page has six units with some 120 entries, in two languages
 
@@ -118,8 +118,8 @@ def test_spread_leaves_out_what_is_not_known(tmp_path):
 def test_stages_stand_side_by_side(tmp_path):
     """Unit d: 20 by itself, 8 + 9 = 17 in the end; it put itself 3 too high."""
     bloc = plain(tmp_path)
-    from covenant_rules.analysis.review import review_stages
-    from covenant_rules.output.wording.review import ReviewWording
+    from covenant_rules._analysis.review import review_stages
+    from covenant_rules._office.narrative.review import ReviewWording
 
     speaker = ReviewWording(review_stages(bloc))
     total = speaker.printed_review.units[-1].rows[0]

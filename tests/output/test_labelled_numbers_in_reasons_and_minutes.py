@@ -9,10 +9,10 @@ from tests.support.one_criterion import covenant_of, scored
 from tests.support.small_covenants import COUNT, SHARE, banded, criterion, percentage, share
 
 import covenant_rules as cr
-from covenant_rules.office.docx.minutes import write_minutes
-from covenant_rules.office.docx.report import write_report
-from covenant_rules.office.docx.year import Year
-from covenant_rules.output.wording.awards import why_lines
+from covenant_rules._explain.results.awards import why_lines
+from covenant_rules._office.docx.minutes import write_minutes
+from covenant_rules._office.docx.report import write_report
+from covenant_rules._office.docx.year import Year
 
 RATES = {"a": 95, "b": 85, "c": 40}
 MEASURES = {"rate": {**SHARE, "title": "Rate on time"}}

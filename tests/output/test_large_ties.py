@@ -7,13 +7,13 @@ import pytest
 from tests.support.folders import CORE
 from tests.support.folders import write as write_bloc
 
-from covenant_rules.awards.conclude import conclude
-from covenant_rules.files.loader import load
-from covenant_rules.output.data.standings import awards_json, json_text
-from covenant_rules.output.html.page import render_page
-from covenant_rules.records.record import Record, RecordError, read, serialize_record
-from covenant_rules.records.replay import record, verify
-from covenant_rules.scoring.score import score
+from covenant_rules._engine.awards.conclude import conclude
+from covenant_rules._engine.scoring.score import score
+from covenant_rules._explain.results.data import awards_json, json_text
+from covenant_rules._load.loader import load
+from covenant_rules._office.html.page import render_page
+from covenant_rules._records.record import Record, RecordError, read, serialize_record
+from covenant_rules._records.replay import record, verify
 
 SHEET = """
     measures: {m: {title: {vi: m, en: m}, unit: count, low: 0, high: 9}}

@@ -7,7 +7,7 @@ import openpyxl
 import pytest
 
 import covenant_rules as cr
-from covenant_rules.output.wording.grounds import Grounds
+from covenant_rules._explain.results.grounds import Grounds
 
 CULTURE = "Sở Văn hóa, Thể thao và Du lịch"
 COVENANT = {

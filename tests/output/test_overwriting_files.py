@@ -12,9 +12,9 @@ import pytest
 from tests.support.formatted_tables import COVENANT, MILLIONS
 
 import covenant_rules as cr
-from covenant_rules.cli import run
-from covenant_rules.office.docx.template_builder import default_template
-from covenant_rules.office.docx.template_renderer import fill_template
+from covenant_rules._office.cli import run
+from covenant_rules._office.docx.template_builder import default_template
+from covenant_rules._office.docx.template_renderer import fill_template
 
 pytestmark = pytest.mark.bulk
 

@@ -8,13 +8,13 @@ from tests.output.reading import printed, word_tables, word_text
 from tests.output.small_year import AGAINST_PLAN, per_case, small_year
 
 import covenant_rules as cr
-from covenant_rules.analysis.impact import compare_editions
-from covenant_rules.analysis.review import review_stages
-from covenant_rules.compiled.printed_numbers import rounded_percentages
-from covenant_rules.output.terminal.impact import print_impact
-from covenant_rules.output.terminal.review import print_review
-from covenant_rules.output.wording.awards import why_lines
-from covenant_rules.output.wording.standings import standings_notes
+from covenant_rules._analysis.impact import compare_editions
+from covenant_rules._analysis.review import review_stages
+from covenant_rules._engine.compiled.printed_numbers import rounded_percentages
+from covenant_rules._explain.results.awards import why_lines
+from covenant_rules._explain.results.standings import standings_notes
+from covenant_rules._office.terminal.impact import print_impact
+from covenant_rules._office.terminal.review import print_review
 
 FULL = {"award": "core.full"}
 RAW = re.compile(r"n_done|n_due|n_late|n_lost|xa-an|xa-binh|cong-viec|muc-1|core\.|@|≈|\d \d+/\d")

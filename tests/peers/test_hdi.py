@@ -9,7 +9,7 @@ import pytest
 from blocs import REGISTRY, bloc_of, published, report, sheet_named
 
 from covenant_rules import Standings, score
-from covenant_rules.formula.rounding import RoundingMode, round_exact
+from covenant_rules._engine.formula.rounding import RoundingMode, round_exact
 
 pytestmark = pytest.mark.bulk
 

@@ -11,9 +11,9 @@ from fractions import Fraction
 import pytest
 from tests.support.formatted_tables import Number, Text, write_xlsx
 
-from covenant_rules.files.tabular.formats import read_grids
-from covenant_rules.files.tabular.grid import BadCell, CellDuration, CellNumber
-from covenant_rules.files.tabular.scaled_numbers import ScaledNumber
+from covenant_rules._load.readers.formats import read_grids
+from covenant_rules._load.tabular.grid import BadCell, CellDuration, CellNumber
+from covenant_rules._load.tabular.scaled_numbers import ScaledNumber
 
 pytestmark = pytest.mark.external
 

@@ -12,11 +12,11 @@ from types import SimpleNamespace
 import pytest
 from tests.plugins.releases import FIRST
 
-from covenant_rules.rules.registry import ALLOWED_PLUGINS_VARIABLE, STRICT_VARIABLE
-from covenant_rules.rules.rule import Origin
-from covenant_rules.rules.sector import load_sector
-from covenant_rules.testing import kit
-from covenant_rules.testing.subject import SectorUnderTest
+from covenant_rules._engine.rules.registry import ALLOWED_PLUGINS_VARIABLE, STRICT_VARIABLE
+from covenant_rules._engine.rules.rule import Origin
+from covenant_rules._engine.rules.sector import load_sector
+from covenant_rules._testing import kit
+from covenant_rules._testing.subject import SectorUnderTest
 
 HERE = Path(__file__).parent
 SHEET = """\

@@ -8,11 +8,12 @@ import json
 import sys
 
 import covenant_rules as cr
-from covenant_rules.files.loader import load
-from covenant_rules.rules.registry import Registry
-from covenant_rules.testing import ConformanceFailure, kit
-from covenant_rules.testing.subject import fingerprints, subject
-from covenant_rules.text.diagnostics import CovenantError
+from covenant_rules._common.diagnostics import CovenantError
+from covenant_rules._engine.rules.registry import Registry
+from covenant_rules._load.loader import load
+from covenant_rules._testing import kit
+from covenant_rules._testing.subject import fingerprints, subject
+from covenant_rules.testing import ConformanceFailure
 
 NEIGHBOUR = "parks"
 

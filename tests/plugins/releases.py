@@ -3,9 +3,9 @@
 import json
 
 import covenant_rules as cr
-from covenant_rules.testing.ready_fingerprints import fingerprints_of
-from covenant_rules.testing.subject import LAST_CHECK, fingerprints
-from covenant_rules.testing.worked_cases import COVENANT
+from covenant_rules._testing.ready_fingerprints import fingerprints_of
+from covenant_rules._testing.subject import LAST_CHECK, fingerprints
+from covenant_rules._testing.worked_cases import COVENANT
 
 FIRST = """
 from datetime import date

@@ -8,10 +8,10 @@ from pathlib import Path
 import pytest
 
 import covenant_rules as cr
-from covenant_rules.formula.reading import ParameterKind, Reader, signature_of
-from covenant_rules.formula.tracer.copying import as_declared
-from covenant_rules.formula.tracer.joining import join
-from covenant_rules.formula.tree import Apply, Symbol
+from covenant_rules._engine.formula.reading import ParameterKind, Reader, signature_of
+from covenant_rules._engine.formula.tracer.copying import as_declared
+from covenant_rules._engine.formula.tracer.joining import join
+from covenant_rules._engine.formula.tree import Apply, Symbol
 
 # What `digest_of_a_caller` gave on the release a1647b93.
 RELEASED = json.loads((Path(__file__).parent / "released_callers.json").read_text("utf-8"))

@@ -9,12 +9,12 @@ from tests.plugins.releases import NO_CHANGE, REFUSED, commit_as_0_7_did, signed
 from tests.support.refusals import opened
 
 import covenant_rules as cr
+from covenant_rules._common.semantics import undoing
+from covenant_rules._engine.rules.loading import Claim
+from covenant_rules._engine.rules.published import PUBLISHED
+from covenant_rules._testing import kit
+from covenant_rules._testing.subject import ConformanceFailure
 from covenant_rules.plugin import hookimpl
-from covenant_rules.rules.loading import Claim
-from covenant_rules.rules.published import PUBLISHED
-from covenant_rules.testing import kit
-from covenant_rules.testing.subject import ConformanceFailure
-from covenant_rules.text.semantics import undoing
 
 pytestmark = pytest.mark.bulk
 
@@ -34,7 +34,7 @@ TOLD = {
     "a profile": "works.factory",
 }
 SCORECARD = """
-from covenant_rules.testing.worked_cases import COVENANT
+from covenant_rules._testing.worked_cases import COVENANT
 criteria = [{"id": "1.1", "use": "works.plan", "points": 10, "with": {"target": 61}}]
 contents = [{"id": "1", "title": "Tasks", "points": 10, "criteria": criteria}]
 sector.scorecard("card", vi="Bảng", en="Card", source=LAW, covenant={**COVENANT, "contents": contents})

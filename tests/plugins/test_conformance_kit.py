@@ -12,7 +12,13 @@ from typing import Annotated
 
 import pytest
 
-from covenant_rules.columns.exact.program import ColumnProgram
+from covenant_rules._common.language import Text
+from covenant_rules._engine.rules.registry import ALLOWED_PLUGINS_VARIABLE, STRICT_VARIABLE, Registry
+from covenant_rules._engine.rules.rule import Origin
+from covenant_rules._engine.rules.sector import load_sector
+from covenant_rules._frames.exact.program import ColumnProgram
+from covenant_rules._testing import checks
+from covenant_rules._testing.years.strategy import draw_year, seeded_tape
 from covenant_rules.plugin import (
     Like,
     Number,
@@ -32,12 +38,6 @@ from covenant_rules.plugin import (
     ratio,
     when,
 )
-from covenant_rules.rules.registry import ALLOWED_PLUGINS_VARIABLE, STRICT_VARIABLE, Registry
-from covenant_rules.rules.rule import Origin
-from covenant_rules.rules.sector import load_sector
-from covenant_rules.testing import checks
-from covenant_rules.testing.years.strategy import draw_year, seeded_tape
-from covenant_rules.text.language import Text
 
 pytestmark = pytest.mark.bulk
 
@@ -138,7 +138,7 @@ def test_expected_failures_are_counted_apart(environment):
     environment.install("wrong_way", FAULTY / "wrong_way.py")
     program = textwrap.dedent(f"""
         from covenant_rules.testing import kit
-        from covenant_rules.testing.subject import subject
+        from covenant_rules._testing.subject import subject
         kit.commit(subject("wrong_way"))
         for expected in ({{"{WRONG_WAY}": "so printed"}}, {{"K02 wrong_way.share": "so printed"}}):
             found = kit.run_conformance_checks("wrong_way", expected_failures=expected)

@@ -11,8 +11,8 @@ from tests.support.one_criterion import covenant_of, points
 from tests.support.refusals import load_as_read
 
 import covenant_rules as cr
-from covenant_rules.rules.indicators import BONUS_SETTINGS, CHOICES
-from covenant_rules.rules.ready import common_setting_name, indicator_of, with_indicator_lines
+from covenant_rules._engine.rules.indicators import BONUS_SETTINGS, CHOICES
+from covenant_rules._engine.rules.ready import common_setting_name, indicator_of, with_indicator_lines
 
 pytestmark = pytest.mark.slow
 

@@ -6,7 +6,7 @@ from pathlib import Path
 import pytest
 
 import covenant_rules as cr
-from covenant_rules.rules.ready import indicator_of
+from covenant_rules._engine.rules.ready import indicator_of
 
 PLUGINS = Path(__file__).parents[2] / "plugins"
 pytestmark = pytest.mark.parametrize("sector", ["military", "police", "courts", "districts"])

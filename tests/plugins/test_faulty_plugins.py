@@ -10,7 +10,7 @@ from pathlib import Path
 
 import pytest
 
-from covenant_rules.testing.checks import CHECKS
+from covenant_rules._testing.checks import CHECKS
 
 pytestmark = pytest.mark.slow
 

@@ -7,7 +7,7 @@ import pytest
 
 import covenant_rules as cr
 from covenant_rules import model as m
-from covenant_rules.compiled.titles import title_ends_in_parameter
+from covenant_rules._engine.compiled.titles import title_ends_in_parameter
 from covenant_rules.plugin import Number, Points, Quantity, Sector
 
 Count = Annotated[Number, Quantity("count", low=0, high=9)]

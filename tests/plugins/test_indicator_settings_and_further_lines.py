@@ -6,7 +6,7 @@ import pytest
 from tests.support.one_criterion import covenant_of, errors, points, scored, with_wholes_raised
 
 import covenant_rules as cr
-from covenant_rules.cli import run
+from covenant_rules._office.cli import run
 from covenant_rules.plugin import Citation, Quantity, Sector, percent_of
 
 COURT = "courts.criminal_settlement"

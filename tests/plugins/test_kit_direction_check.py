@@ -6,9 +6,9 @@ import pytest
 from attrs import evolve
 from tests.support.own_rules import declare, function_of
 
-from covenant_rules.rules.rule import Better
-from covenant_rules.testing import checks, kit
-from covenant_rules.testing.subject import LAST_CHECK
+from covenant_rules._engine.rules.rule import Better
+from covenant_rules._testing import checks, kit
+from covenant_rules._testing.subject import LAST_CHECK
 
 pytestmark = pytest.mark.bulk
 

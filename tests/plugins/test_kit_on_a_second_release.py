@@ -4,7 +4,8 @@ import pytest
 from tests.plugins.releases import NO_CHANGE, PINNED, REFUSED, RENAMED, SECOND_EDITION, commit_as_0_7_did, signed_bloc
 
 import covenant_rules as cr
-from covenant_rules.testing import ConformanceFailure, kit
+from covenant_rules._testing import kit
+from covenant_rules.testing import ConformanceFailure
 
 NEW_MEASURE = {"# more": 'sector.measure("staff", Quantity("count"), vi="Người", en="Staff")'}
 

@@ -7,7 +7,7 @@ import pytest
 from tests.support.one_criterion import covenant_of
 
 import covenant_rules as cr
-from covenant_rules.cli import run
+from covenant_rules._office.cli import run
 from covenant_rules.plugin import Citation
 
 EVERY_READY = [ready for sector in cr.Registry.discover().sectors.values() for ready in sector.ready.values()]

@@ -5,8 +5,8 @@ from typing import Annotated
 import pytest
 
 import covenant_rules as cr
+from covenant_rules._testing import cases
 from covenant_rules.plugin import Number, Quantity, Sector
-from covenant_rules.testing import cases
 
 Rate = Annotated[Number, Quantity("percent", low=0, high=100)]
 Grade = Annotated[str, Quantity("level", names=("mức 1", "mức 2", "mức 3"))]

@@ -4,13 +4,13 @@ from pathlib import Path
 
 import pytest
 
-from covenant_rules.cli import run
+from covenant_rules._office.cli import run
 
 pytestmark = pytest.mark.slow
 
 DEMO = Path(__file__).parents[2] / "specs/kien-giang/khoi-1/2017-illustration"
 PLACES = """
-    from covenant_rules.output.formats import Format
+    from covenant_rules._office.formats import Format
 
     def write(standings, language):
         return "".join(f"{r.position.shown} {r.card.title.in_(language)}\\n" for r in standings)

@@ -11,10 +11,10 @@ from attrs import evolve
 
 import covenant_rules as cr
 from covenant_rules import model
-from covenant_rules.office.xlsx.covenant import bloc_workbook
+from covenant_rules._office.xlsx.covenant import bloc_workbook
+from covenant_rules._testing.ready_checks import worked
+from covenant_rules._testing.subject import subject
 from covenant_rules.plugin import Citation, Quantity, Sector
-from covenant_rules.testing.ready_checks import worked
-from covenant_rules.testing.subject import subject
 
 tourism = Sector("tourism", vi="Du lịch", en="Tourism", api=1)
 COUNT = Quantity("count", low=0, high=10_000)

@@ -6,14 +6,14 @@ from pathlib import Path
 import pytest
 from attrs import evolve
 
-from covenant_rules.records.spelling import written_out
-from covenant_rules.rules.registry import Registry
-from covenant_rules.testing import kit
-from covenant_rules.testing.checks import Check
-from covenant_rules.testing.ready_checks import READY_CHECKS, READY_IS_STABLE
-from covenant_rules.testing.ready_fingerprints import had_ready_fingerprint
-from covenant_rules.testing.subject import SectorUnderTest, subject
-from covenant_rules.text.language import Text
+from covenant_rules._common.language import Text
+from covenant_rules._engine.rules.registry import Registry
+from covenant_rules._records.spelling import written_out
+from covenant_rules._testing import kit
+from covenant_rules._testing.checks import Check
+from covenant_rules._testing.ready_checks import READY_CHECKS, READY_IS_STABLE
+from covenant_rules._testing.ready_fingerprints import had_ready_fingerprint
+from covenant_rules._testing.subject import SectorUnderTest, subject
 
 RELEASED = json.loads(Path(__file__).with_name("released_ready.json").read_text(encoding="utf-8"))
 

@@ -11,9 +11,9 @@ from pathlib import Path
 
 import pytest
 
-from covenant_rules.cli.plugins import scaffold
-from covenant_rules.rules.registry import ALLOWED_PLUGINS_VARIABLE, STRICT_VARIABLE
-from covenant_rules.text.diagnostics import CovenantError
+from covenant_rules._common.diagnostics import CovenantError
+from covenant_rules._engine.rules.registry import ALLOWED_PLUGINS_VARIABLE, STRICT_VARIABLE
+from covenant_rules._office.cli.plugins import scaffold
 
 pytestmark = pytest.mark.slow
 

@@ -9,8 +9,8 @@ import pytest
 from tests.support.slots import one_slot
 
 import covenant_rules as cr
-from covenant_rules.rules.ready import indicator_of
-from covenant_rules.text.language import exact_text
+from covenant_rules._common.language import exact_text
+from covenant_rules._engine.rules.ready import indicator_of
 
 pytestmark = pytest.mark.slow
 

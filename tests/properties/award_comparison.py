@@ -12,7 +12,7 @@ from tests.properties.small_years import HIGHEST, states_of
 from tests.properties.wide_policies import wide_year
 
 import covenant_rules as cr
-from covenant_rules.testing.years.strategy import seeded_tape
+from covenant_rules._testing.years.strategy import seeded_tape
 
 
 def check_wide_year(seed):

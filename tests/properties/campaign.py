@@ -18,7 +18,7 @@ from tests.properties.invariants import INVARIANTS, Run, options_for
 from tests.properties.link_invariants import LINK_INVARIANTS
 from tests.support.years import year_of
 
-from covenant_rules.testing.years.strategy import seeded_tape
+from covenant_rules._testing.years.strategy import seeded_tape
 
 CHECKS = {check.__name__: check for check in (*INVARIANTS, *LINK_INVARIANTS, *LAWS)}
 PROGRESS_EVERY = 250

@@ -12,11 +12,11 @@ from tests.properties.longhand import copy_of
 from tests.properties.short_forms import restate_scale
 from tests.support.years import core
 
-from covenant_rules.compiled.switches import id_at_period
-from covenant_rules.testing.years.drawing import REASON, Drawing
-from covenant_rules.testing.years.links import SOURCE_NAME
-from covenant_rules.testing.years.strategy import draw_year
-from covenant_rules.testing.years.year import report_row
+from covenant_rules._engine.compiled.switches import id_at_period
+from covenant_rules._testing.years.drawing import REASON, Drawing
+from covenant_rules._testing.years.links import SOURCE_NAME
+from covenant_rules._testing.years.strategy import draw_year
+from covenant_rules._testing.years.year import report_row
 
 DECIMALS = 4
 REPORTED = {"title": "figure", "unit": "percent", "low": -(10**7), "high": 10**7, "decimals": DECIMALS}

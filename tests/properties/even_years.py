@@ -5,10 +5,10 @@ from fractions import Fraction
 
 from attrs import evolve
 
-from covenant_rules.testing.years.covenant import nodes_of, standard_points
-from covenant_rules.testing.years.reports import existed
-from covenant_rules.testing.years.year import report_row
-from covenant_rules.text.language import exact_text
+from covenant_rules._common.language import exact_text
+from covenant_rules._testing.years.covenant import nodes_of, standard_points
+from covenant_rules._testing.years.reports import existed
+from covenant_rules._testing.years.year import report_row
 
 PROBE = "probe"
 RATES = ("50", "75", "100")

@@ -9,9 +9,9 @@ from fractions import Fraction
 
 from attrs import evolve
 
-from covenant_rules.office.docx.covenant import write_covenant
-from covenant_rules.office.docx.year import Year
-from covenant_rules.office.papers import _blocs
+from covenant_rules._office.docx.covenant import write_covenant
+from covenant_rules._office.docx.year import Year
+from covenant_rules._office.papers import _blocs
 
 REMOVED = object()
 # The words that may stand for each other.

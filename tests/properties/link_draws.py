@@ -7,11 +7,11 @@ The linking year takes `x`, the group `chosen`, earlier flags and vetoes from th
 from attrs import evolve
 from tests.support.years import core
 
-from covenant_rules.compiled.switches import id_at_period
-from covenant_rules.testing.years.covenant import ROUNDING_MODES
-from covenant_rules.testing.years.drawing import REASON, Drawing
-from covenant_rules.testing.years.links import AGGREGATES
-from covenant_rules.testing.years.year import BlocYear, report_row
+from covenant_rules._engine.compiled.switches import id_at_period
+from covenant_rules._testing.years.covenant import ROUNDING_MODES
+from covenant_rules._testing.years.drawing import REASON, Drawing
+from covenant_rules._testing.years.links import AGGREGATES
+from covenant_rules._testing.years.year import BlocYear, report_row
 
 MOST = 1000  # of each figure, and so of each criterion
 CRITERIA = {"x": "1.1", "y": "1.2"}

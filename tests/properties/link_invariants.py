@@ -7,8 +7,8 @@ from tests.properties.invariants import INVARIANTS, Run, assert_same, is_diagnos
 from tests.properties.linked_years import with_source
 from tests.support.refusals import opened, told
 
-from covenant_rules.testing.years.links import SOURCE_NAME
-from covenant_rules.testing.years.year import report_row
+from covenant_rules._testing.years.links import SOURCE_NAME
+from covenant_rules._testing.years.year import report_row
 
 MULTIPLIERS = {"đồng": 1, "nghìn đồng": 10**3, "triệu đồng": 10**6, "tỷ đồng": 10**9}
 UNLIMITED = {"at_most": "none"}

@@ -8,7 +8,7 @@ from tests.properties.link_draws import draw_linking_year
 from tests.properties.link_longhand import LEAST, Longhand, sources_of
 
 import covenant_rules as cr
-from covenant_rules.testing.years.strategy import seeded_tape
+from covenant_rules._testing.years.strategy import seeded_tape
 
 YEARS = 80  # those that `test_a_linked_year_equals_its_longhand` draws
 NOT_DECIDING = {"hash", "key"}  # they only refuse a source that is not the expected one

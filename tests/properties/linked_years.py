@@ -4,8 +4,8 @@ from copy import deepcopy
 
 from attrs import evolve
 
-from covenant_rules.testing.years.links import SOURCE_NAME
-from covenant_rules.testing.years.year import report_row
+from covenant_rules._testing.years.links import SOURCE_NAME
+from covenant_rules._testing.years.year import report_row
 
 
 def with_source(year, source):

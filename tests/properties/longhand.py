@@ -5,9 +5,9 @@ from fractions import Fraction
 
 from attrs import evolve
 
-from covenant_rules.testing.years.covenant import nodes_of
-from covenant_rules.testing.years.drawing import REASON
-from covenant_rules.testing.years.year import report_row
+from covenant_rules._testing.years.covenant import nodes_of
+from covenant_rules._testing.years.drawing import REASON
+from covenant_rules._testing.years.year import report_row
 
 GROUPS = ("lines", "sum", "mean", "best_of")
 

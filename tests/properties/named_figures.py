@@ -8,10 +8,10 @@ from unittest.mock import patch
 from attrs import evolve
 
 import covenant_rules as cr
-from covenant_rules import evaluation
-from covenant_rules.files.reports import repeated_figures
-from covenant_rules.formula.quantity import UNITS_IN_WORDS
-from covenant_rules.output.data.reports_csv import report_value_text
+from covenant_rules._api import evaluate as evaluation
+from covenant_rules._engine.formula.quantity import UNITS_IN_WORDS
+from covenant_rules._load.reports import repeated_figures
+from covenant_rules._load.reports_csv import report_value_text
 
 VARIATIONS = 6
 

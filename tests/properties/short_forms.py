@@ -4,12 +4,12 @@ from tests.properties.link_draws import periods_of
 from tests.properties.longhand import copy_of
 from tests.support.years import registry
 
-from covenant_rules.compiled.switches import id_at_period
-from covenant_rules.testing.years.covenant import nodes_of, standard_points
-from covenant_rules.testing.years.drawing import REASON, Drawing
-from covenant_rules.testing.years.strategy import draw_year
-from covenant_rules.testing.years.withholding import withhold
-from covenant_rules.testing.years.year import report_row
+from covenant_rules._engine.compiled.switches import id_at_period
+from covenant_rules._testing.years.covenant import nodes_of, standard_points
+from covenant_rules._testing.years.drawing import REASON, Drawing
+from covenant_rules._testing.years.strategy import draw_year
+from covenant_rules._testing.years.withholding import withhold
+from covenant_rules._testing.years.year import report_row
 
 COUNTS = ("done", "plan", "done2", "plan2")
 TARGETS = ("plan", "plan", {"bloc": "mean", "of": "plan"})

@@ -3,7 +3,7 @@
 from hypothesis import note
 from hypothesis import strategies as st
 
-from covenant_rules.testing.samples import Tape
+from covenant_rules._testing.samples import Tape
 
 
 class ChoiceTape(Tape):

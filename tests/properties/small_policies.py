@@ -2,8 +2,8 @@
 
 from tests.properties.small_years import COVENANT
 
-from covenant_rules.testing.years.facts import OVERLAPPING_GROUP
-from covenant_rules.testing.years.policy import TIES, PolicyWriter
+from covenant_rules._testing.years.facts import OVERLAPPING_GROUP
+from covenant_rules._testing.years.policy import TIES, PolicyWriter
 
 DECISION = {"authority": "The meeting", "because": "By a vote"}
 NO_LIMIT = {"at_most": "none"}

@@ -15,12 +15,12 @@ from tests.support.refusals import opened
 from tests.support.years import core, load_without_lints
 
 import covenant_rules as cr
-from covenant_rules.awards.conclude import apply_policy
+from covenant_rules._engine.awards.conclude import apply_policy
+from covenant_rules._engine.rules.registry import Registry
+from covenant_rules._testing.years.covenant import ROUNDING_MODES
+from covenant_rules._testing.years.drawing import COVENANT_ID, Drawing
+from covenant_rules._testing.years.year import BlocYear, report_row
 from covenant_rules.plugin import Citation, Sector
-from covenant_rules.rules.registry import Registry
-from covenant_rules.testing.years.covenant import ROUNDING_MODES
-from covenant_rules.testing.years.drawing import COVENANT_ID, Drawing
-from covenant_rules.testing.years.year import BlocYear, report_row
 
 YEAR = 2026
 HIGHEST = {"result": 4, "meetings": 2, "files": 3, "late": 2, "scandals": 1}

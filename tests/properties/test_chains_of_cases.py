@@ -8,9 +8,9 @@ import pytest
 from tests.properties.rule_source import function_of
 
 import covenant_rules as cr
-from covenant_rules.formula.tree import Calculation, constant, substitute
+from covenant_rules._engine.formula.tree import Calculation, constant, substitute
+from covenant_rules._explain.rules.branches import simplify_formula
 from covenant_rules.plugin import Sector
-from covenant_rules.wording.branches import simplify_formula
 
 HEADER = """\
 from typing import Annotated

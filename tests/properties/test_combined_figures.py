@@ -8,7 +8,7 @@ from hypothesis import strategies as st
 from tests.properties.effort import examples, seeded
 
 import covenant_rules as cr
-from covenant_rules.testing.worked_cases import COVENANT
+from covenant_rules._testing.worked_cases import COVENANT
 
 pytestmark = pytest.mark.bulk
 

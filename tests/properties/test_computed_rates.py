@@ -11,7 +11,7 @@ from tests.properties.quotients import forms
 
 import covenant_rules as cr
 from covenant_rules import model as m
-from covenant_rules.formula.quantity import fit_to_quantity
+from covenant_rules._engine.formula.quantity import fit_to_quantity
 
 QUOTIENTS = st.integers(2, 5000).flatmap(lambda whole: st.tuples(st.integers(1, whole), st.just(whole)))
 

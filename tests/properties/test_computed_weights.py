@@ -11,8 +11,8 @@ from hypothesis import strategies as st
 
 import covenant_rules as cr
 from covenant_rules import model as m
-from covenant_rules.formula.quantity import meant_factor
-from covenant_rules.text.semantics import undoing
+from covenant_rules._common.semantics import undoing
+from covenant_rules._engine.formula.quantity import meant_factor
 
 CORRECTION = "computed-weight-is-its-fraction"
 IDS = "xyz"

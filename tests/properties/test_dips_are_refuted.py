@@ -11,8 +11,8 @@ import pytest
 
 import covenant_rules as cr
 from covenant_rules import model as m
-from covenant_rules.analysis.proofs.losses import Losses
-from covenant_rules.analysis.proofs.solver import UNKNOWN
+from covenant_rules._analysis.proofs.losses import Losses
+from covenant_rules._analysis.proofs.solver import UNKNOWN
 from covenant_rules.plugin import Number, Points, Quantity, Sector
 from covenant_rules.testing import invariants
 

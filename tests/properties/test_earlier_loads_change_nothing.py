@@ -12,11 +12,11 @@ from tests.properties.effort import examples
 from tests.support.years import year_of
 
 import covenant_rules as cr
-from covenant_rules.files.compiled_definition import RECENT_DEFINITIONS
-from covenant_rules.files.reports import readers
-from covenant_rules.files.tabular import bundlers
-from covenant_rules.scoring import compiled, whole
-from covenant_rules.text.semantics import undoing
+from covenant_rules._common.semantics import undoing
+from covenant_rules._engine.scoring import compiled, whole
+from covenant_rules._load import report_files as readers
+from covenant_rules._load.compiled_definition import RECENT_DEFINITIONS
+from covenant_rules._load.tabular import bundlers
 
 COUNT = {"unit": "count", "low": 0, "high": 100}
 

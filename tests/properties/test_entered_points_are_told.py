@@ -9,7 +9,7 @@ from tests.properties.years_in_points import year_in_points
 from tests.support.years import load_without_lints
 
 import covenant_rules as cr
-from covenant_rules.scoring.evidence import evidence_of
+from covenant_rules._engine.scoring.evidence import evidence_of
 
 pytestmark = pytest.mark.slow
 OF_MISSING_EVIDENCE = ("missing evidence", "no evidence")

@@ -11,9 +11,9 @@ from tests.properties.quotients import forms
 
 import covenant_rules as cr
 from covenant_rules import model as m
-from covenant_rules.compiled.targets import target_uses
-from covenant_rules.formula.quantity import UNITS_IN_WORDS, Unit
-from covenant_rules.formula.tree import Symbol
+from covenant_rules._engine.compiled.targets import target_uses
+from covenant_rules._engine.formula.quantity import UNITS_IN_WORDS, Unit
+from covenant_rules._engine.formula.tree import Symbol
 
 
 def targets_held_against_figures(rule):
@@ -105,7 +105,7 @@ def test_a_sectors_target_is_met_on_every_route(rate):
 @pytest.mark.parametrize("order", [1, -1])
 def test_one_column_holds_the_targets_of_a_rate_and_of_two_counts(rule, choices, order, monkeypatch):
     # A small table may be scored once more, unit by unit.
-    monkeypatch.setattr("covenant_rules.columns.batch.SMALL_CELLS", 0)
+    monkeypatch.setattr("covenant_rules._frames.batch.SMALL_CELLS", 0)
     measures = {name: cr.Measure(name, "count", low=0, high=100) for name in ("done", "due")}
     measures["rate"] = cr.Measure("Rate", "percent", low=0, high=100, decimals=15)
     slot = cr.Criterion("1", "Task", 10, registered=m.Slot("pending"))

@@ -4,7 +4,7 @@ import pytest
 from tests.properties import equal_years
 from tests.properties.effort import examples
 
-from covenant_rules.testing.years.strategy import seeded_tape
+from covenant_rules._testing.years.strategy import seeded_tape
 
 pytestmark = pytest.mark.slow
 

@@ -10,13 +10,13 @@ from tests.properties.rule_covenants import SOUND_SEEDS, covenant_of, row_of
 from tests.support import one_criterion, strategies
 
 import covenant_rules as cr
-from covenant_rules.advice import search
-from covenant_rules.advice.requirements import requirement_of
-from covenant_rules.advice.rescoring import UnitValues
-from covenant_rules.analysis.gains import compute_gains
-from covenant_rules.files.reports.consistency import check_reports
+from covenant_rules._analysis.gains import compute_gains
+from covenant_rules._engine.scoring.evidence import evidence_of
+from covenant_rules._explain.advice import search
+from covenant_rules._explain.advice.requirements import requirement_of
+from covenant_rules._explain.advice.rescoring import UnitValues
+from covenant_rules._load.reports.consistency import check_reports
 from covenant_rules.plugin import Sector
-from covenant_rules.scoring.evidence import evidence_of
 
 from .effort import examples
 from .rule_source import EVIDENCE, Writer, draw

@@ -15,7 +15,8 @@ from hypothesis import strategies as st
 from tests.properties.effort import examples
 from tests.support import strategies as some
 
-from covenant_rules.formula.algebra import (
+from covenant_rules._common.language import Text
+from covenant_rules._engine.formula.algebra import (
     all_of,
     any_of,
     bands,
@@ -33,16 +34,25 @@ from covenant_rules.formula.algebra import (
     steps,
     when,
 )
-from covenant_rules.formula.direction import Direction, direction, tight_range
-from covenant_rules.formula.interval import Interval
-from covenant_rules.formula.ranges import ranges
-from covenant_rules.formula.table import Band, Row, Table, coverage
-from covenant_rules.formula.tree import Apply, Constant, Op, Symbol, arrange, evaluate, rewrite, substitute, symbols
-from covenant_rules.formula.words import canonical_text, fingerprint
+from covenant_rules._engine.formula.direction import Direction, direction, tight_range
+from covenant_rules._engine.formula.interval import Interval
+from covenant_rules._engine.formula.ranges import ranges
+from covenant_rules._engine.formula.table import Band, Row, Table, coverage
+from covenant_rules._engine.formula.tree import (
+    Apply,
+    Constant,
+    Op,
+    Symbol,
+    arrange,
+    evaluate,
+    rewrite,
+    substitute,
+    symbols,
+)
+from covenant_rules._engine.formula.words import canonical_text, fingerprint
+from covenant_rules._engine.rules.registry import Registry
+from covenant_rules._engine.rules.rule import Origin, build_rule
 from covenant_rules.plugin import Number, Points, Quantity, Shape, Signed, TableOver
-from covenant_rules.rules.registry import Registry
-from covenant_rules.rules.rule import Origin, build_rule
-from covenant_rules.text.language import Text
 
 pytestmark = pytest.mark.slow
 
@@ -249,7 +259,7 @@ def test_no_label_can_be_written_to_look_like_another_formula():
 def test_fingerprints_do_not_depend_on_the_hash_seed():
     """Every process gives the rules of `core` the same fingerprints, whatever its hash seed."""
     program = (
-        "from covenant_rules.rules.registry import Registry\n"
+        "from covenant_rules._engine.rules.registry import Registry\n"
         "print(sorted((k, r.fingerprint) for k, r in Registry.of().rules.items()))"
     )
     found = {

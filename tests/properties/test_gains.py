@@ -12,11 +12,11 @@ from hypothesis import strategies as st
 from tests.properties.effort import examples
 from tests.support import strategies
 
-from covenant_rules.analysis.gains import Gain, compute_gains
-from covenant_rules.analysis.goals import Goal, seek_goal
-from covenant_rules.analysis.reasons import find_loss_reasons
-from covenant_rules.scoring.cards import score_units
-from covenant_rules.scoring.score import score
+from covenant_rules._analysis.gains import Gain, compute_gains
+from covenant_rules._analysis.goals import Goal, seek_goal
+from covenant_rules._analysis.reasons import find_loss_reasons
+from covenant_rules._engine.scoring.cards import score_units
+from covenant_rules._engine.scoring.score import score
 
 pytestmark = pytest.mark.slow
 

@@ -8,7 +8,7 @@ from tests.properties.invariants import Run
 from tests.support.years import year_of
 
 import covenant_rules as cr
-from covenant_rules.testing.years.figures import add_information
+from covenant_rules._testing.years.figures import add_information
 
 pytestmark = pytest.mark.slow
 

@@ -9,8 +9,8 @@ from tests.properties.invariants import Run
 from tests.properties.link_invariants import LINK_INVARIANTS
 from tests.support.years import year_of
 
+from covenant_rules._testing.years.strategy import seeded_tape
 from covenant_rules.testing import bloc_years
-from covenant_rules.testing.years.strategy import seeded_tape
 
 pytestmark = pytest.mark.slow
 # Shrinking a whole year takes minutes, and the years are small already.
@@ -52,7 +52,7 @@ def test_the_campaign_names_and_keeps_a_failing_year(monkeypatch, capsys, tmp_pa
     assert campaign.main(["5", "7", "--only", "nothing_stays_open"]) == 0
     assert capsys.readouterr().out == "2 bloc-years, 0 failures\n"
 
-    monkeypatch.setattr("covenant_rules.scoring.standing.Result.total", None)
+    monkeypatch.setattr("covenant_rules._engine.scoring.standing.Result.total", None)
     assert campaign.main(["5", "7", "--only", "nothing_stays_open", "--keep", str(tmp_path)]) == 1
     assert "nothing_stays_open: open total" in capsys.readouterr().out
     assert list(tmp_path.glob("*-nothing_stays_open/covenant.yaml"))

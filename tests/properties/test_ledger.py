@@ -11,8 +11,8 @@ from hypothesis import HealthCheck, given, settings
 from tests.properties.effort import examples
 from tests.support import strategies
 
-from covenant_rules.scoring.score import score
-from covenant_rules.scoring.scorecard import Status
+from covenant_rules._engine.scoring.score import score
+from covenant_rules._engine.scoring.scorecard import Status
 
 pytestmark = pytest.mark.slow
 

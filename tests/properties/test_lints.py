@@ -19,9 +19,9 @@ from hypothesis import assume, given, settings
 from hypothesis import strategies as st
 from tests.properties.effort import examples
 
-from covenant_rules.files.loader import check
-from covenant_rules.rules.registry import Registry
-from covenant_rules.text.diagnostics import Diagnostic
+from covenant_rules._common.diagnostics import Diagnostic
+from covenant_rules._engine.rules.registry import Registry
+from covenant_rules._load.loader import check
 
 pytestmark = pytest.mark.slow
 

@@ -21,15 +21,15 @@ from tests.support import strategies as some
 from tests.support.cells import cells_of
 from tests.support.years import core
 
-from covenant_rules.compiled.covenant import Line
-from covenant_rules.compiler.documents.problems import Problems
-from covenant_rules.compiler.documents.yaml_parser import parse_yaml
-from covenant_rules.files.compiled_definition import read_covenant
-from covenant_rules.files.loader import with_frame
-from covenant_rules.files.reports.builder import attach_reports
-from covenant_rules.formula.quantity import Unit, number_from_text, unambiguous_text
-from covenant_rules.model.caps import Limits
-from covenant_rules.model.terms import Combine
+from covenant_rules._compiler.documents.problems import Problems
+from covenant_rules._compiler.documents.yaml_parser import parse_yaml
+from covenant_rules._engine.compiled.covenant import Line
+from covenant_rules._engine.formula.quantity import Unit, number_from_text, unambiguous_text
+from covenant_rules._engine.model.caps import Limits
+from covenant_rules._engine.model.terms import Combine
+from covenant_rules._load.compiled_definition import read_covenant
+from covenant_rules._load.loader import with_frame
+from covenant_rules._load.reports.builder import attach_reports
 
 from . import writing
 

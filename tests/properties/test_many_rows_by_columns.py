@@ -15,11 +15,11 @@ from tests.support.shortcuts import shortcuts_at_once, shortcuts_off
 
 import covenant_rules as cr
 from covenant_rules import model as m
-from covenant_rules.files.compiled_definition import RECENT_DEFINITIONS
-from covenant_rules.files.reports import drafts
-from covenant_rules.files.tabular.plain_rows import plain_figures
-from covenant_rules.files.tabular.vocabulary import Vocabulary
-from covenant_rules.scoring import cards
+from covenant_rules._engine.scoring import cards
+from covenant_rules._load.compiled_definition import RECENT_DEFINITIONS
+from covenant_rules._load.reports import drafts
+from covenant_rules._load.tabular.plain_rows import plain_figures
+from covenant_rules._load.tabular.vocabulary import Vocabulary
 
 BANDS = {">= 95": 10, "80 ..< 95": 6, "< 80": 0}
 # The README's covenant: each criterion with what draws its cells.

@@ -17,11 +17,11 @@ from hypothesis import strategies as st
 from tests.properties.effort import examples
 from tests.support.patience import SECONDS
 
-from covenant_rules.files.loader import Loaded, inspect_files
-from covenant_rules.files.year_files import Files
-from covenant_rules.rules.registry import Registry
-from covenant_rules.scoring.score import score
-from covenant_rules.text.diagnostics import CovenantError
+from covenant_rules._common.diagnostics import CovenantError
+from covenant_rules._engine.rules.registry import Registry
+from covenant_rules._engine.scoring.score import score
+from covenant_rules._load.loader import Loaded, inspect_files
+from covenant_rules._load.year_files import Files
 
 pytestmark = pytest.mark.bulk
 

@@ -15,8 +15,8 @@ from tests.properties.effort import examples, seeded
 from tests.support.percent_years import write_staged_year
 
 import covenant_rules as cr
-from covenant_rules.cli import run
-from covenant_rules.text.stages import stage_name
+from covenant_rules._common.stages import stage_name
+from covenant_rules._office.cli import run
 
 # Each stage has its own figure, so that a total tells which one was taken.
 RATES = {"self": 99, "head": 81, "standing_body": 95, "council": 83, "appeal": 85, "final": 97}

@@ -10,7 +10,7 @@ from tests.properties.effort import examples
 from tests.properties.own_targets import CLEARANCE, MET, RATE, REVENUE, SCALED, covenant, drawn, registrations
 
 import covenant_rules as cr
-from covenant_rules.compiled.bloc import shared_covenant
+from covenant_rules._engine.compiled.bloc import shared_covenant
 
 
 def at_line(problems, line):
@@ -31,8 +31,8 @@ def exact_cells(table, unit):
 @pytest.mark.parametrize("seed", range(examples(200)))
 def test_a_unit_among_others_gets_what_it_gets_alone(seed, monkeypatch):
     # Generated code and programs for columns begin at once.
-    monkeypatch.setattr("covenant_rules.files.reports.repeated_figures.MANY_CALLS", 1)
-    monkeypatch.setattr("covenant_rules.columns.exact.plan.FEW_ROWS", 1)
+    monkeypatch.setattr("covenant_rules._load.reports.repeated_figures.MANY_CALLS", 1)
+    monkeypatch.setattr("covenant_rules._frames.exact.plan.FEW_ROWS", 1)
     rules, slots, figures = drawn(seed)
     rows = [{"unit": unit, **own} for unit, own in figures.items()]
     frame = pl.DataFrame(rows)
@@ -109,7 +109,7 @@ def test_scoring_makes_the_own_lines_of_no_further_unit(monkeypatch):
     made = []
     own_items = cr.compiled.bloc.own_items
     monkeypatch.setattr(
-        "covenant_rules.compiled.bloc.own_items", lambda *args: made.append(args[1]) or own_items(*args)
+        "covenant_rules._engine.compiled.bloc.own_items", lambda *args: made.append(args[1]) or own_items(*args)
     )
     bloc = signed((RATE | {"with": {"target": 61 + number, "per": 1}} for number in range(20)), "a")
     rows = [{"unit": unit.unit, "rate": 66, "late": 0} for unit in bloc.registrations]

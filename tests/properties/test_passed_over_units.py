@@ -19,9 +19,9 @@ from tests.properties.small_years import COVENANT, small_years
 from tests.support.refusals import opened
 
 import covenant_rules as cr
-from covenant_rules.awards.conclude import apply_policy
-from covenant_rules.office.docx.year import Year
-from covenant_rules.output.wording.awards import conclusion_lines
+from covenant_rules._engine.awards.conclude import apply_policy
+from covenant_rules._explain.results.awards import conclusion_lines
+from covenant_rules._office.docx.year import Year
 
 pytestmark = pytest.mark.slow
 
@@ -266,7 +266,7 @@ def causes_for(name, title, refusals):
 def papers_of(year):
     """Return the papers even of a year whose drawn facts contradict its rules, as those of an old record may."""
     papers = Year(cr.score(evolve(opened(year.load), refusals=())), "en")
-    with patch("covenant_rules.office.docx.year.conclude_as_decided", apply_policy):
+    with patch("covenant_rules._office.docx.year.conclude_as_decided", apply_policy):
         assert papers.conclusions is not None  # they are kept from here on
     return papers
 

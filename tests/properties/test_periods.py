@@ -12,7 +12,7 @@ from tests.properties.small_policies import NO_LIMIT
 from tests.support.years import core
 
 import covenant_rules as cr
-from covenant_rules.testing.years.year import report_row
+from covenant_rules._testing.years.year import report_row
 
 pytestmark = pytest.mark.slow
 

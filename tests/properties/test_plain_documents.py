@@ -5,10 +5,10 @@ from hypothesis import strategies as st
 from tests.properties.effort import never_few, seeded
 
 from covenant_rules import model as m
-from covenant_rules.compiler.documents.in_memory import to_yaml_text
-from covenant_rules.compiler.documents.plain_documents import plain_document
-from covenant_rules.compiler.documents.yaml_parser import parse_yaml
-from covenant_rules.files.unstructuring import unstructure
+from covenant_rules._compiler.documents.in_memory import to_yaml_text
+from covenant_rules._compiler.documents.plain_documents import plain_document
+from covenant_rules._compiler.documents.yaml_parser import parse_yaml
+from covenant_rules._load.unstructuring import unstructure
 
 # Every sign that means something to YAML, with letters that are composed and that are not.
 SIGNS = "aZ09đệe\u0301 \u00a0-?:,[]{}#&*!|>'\"%@`.~/\\<=+()_\t\n\u2028\u200b\U0001f6a9"

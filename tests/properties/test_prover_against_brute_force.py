@@ -15,18 +15,18 @@ from tests.support import small_covenants as small
 from tests.support import strategies as some
 
 import covenant_rules as cr
-from covenant_rules.analysis.proofs.bands import figures_within
-from covenant_rules.analysis.proofs.extremes import DOWN, UP, Extremes
-from covenant_rules.analysis.proofs.losses import Losses, Rise
-from covenant_rules.analysis.proofs.prover import Prover
-from covenant_rules.analysis.proofs.smtlib import Precision, translate
-from covenant_rules.analysis.proofs.solver import IMPOSSIBLE, NoFigures, Solver
-from covenant_rules.analysis.proofs.space import Space
-from covenant_rules.formula import tree
-from covenant_rules.formula.rounding import RoundingMode
-from covenant_rules.formula.table import Band, Row, Table
-from covenant_rules.formula.tree import Apply, Constant, Op, Symbol, arrange, evaluate, symbols
-from covenant_rules.testing.years.strategy import draw_year, seeded_tape
+from covenant_rules._analysis.proofs.bands import figures_within
+from covenant_rules._analysis.proofs.extremes import DOWN, UP, Extremes
+from covenant_rules._analysis.proofs.losses import Losses, Rise
+from covenant_rules._analysis.proofs.prover import Prover
+from covenant_rules._analysis.proofs.smtlib import Precision, translate
+from covenant_rules._analysis.proofs.solver import IMPOSSIBLE, NoFigures, Solver
+from covenant_rules._analysis.proofs.space import Space
+from covenant_rules._engine.formula import tree
+from covenant_rules._engine.formula.rounding import RoundingMode
+from covenant_rules._engine.formula.table import Band, Row, Table
+from covenant_rules._engine.formula.tree import Apply, Constant, Op, Symbol, arrange, evaluate, symbols
+from covenant_rules._testing.years.strategy import draw_year, seeded_tape
 
 pytestmark = pytest.mark.bulk
 

@@ -14,13 +14,13 @@ from tests.properties.effort import never_few
 from tests.support import strategies as some
 from tests.support.standings import rank
 
-from covenant_rules.compiled.covenant import Content, Covenant, Ranking, TieBreaker
-from covenant_rules.formula.interval import Interval
-from covenant_rules.formula.rounding import RoundingMode
-from covenant_rules.model.terms import Combine, Method, Rounding, Stage
-from covenant_rules.scoring.ranking import LISTED
-from covenant_rules.scoring.scorecard import Earned, Scorecard, Status
-from covenant_rules.text.language import Text
+from covenant_rules._common.language import Text
+from covenant_rules._engine.compiled.covenant import Content, Covenant, Ranking, TieBreaker
+from covenant_rules._engine.formula.interval import Interval
+from covenant_rules._engine.formula.rounding import RoundingMode
+from covenant_rules._engine.model.terms import Combine, Method, Rounding, Stage
+from covenant_rules._engine.scoring.ranking import LISTED
+from covenant_rules._engine.scoring.scorecard import Earned, Scorecard, Status
 
 pytestmark = pytest.mark.slow
 

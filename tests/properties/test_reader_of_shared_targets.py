@@ -10,8 +10,8 @@ import pytest
 
 import covenant_rules as cr
 from covenant_rules import model
-from covenant_rules.office.docx.covenant import write_covenant
-from covenant_rules.office.docx.year import Year
+from covenant_rules._office.docx.covenant import write_covenant
+from covenant_rules._office.docx.year import Year
 
 from .effort import examples
 from .paper_reader import Reader, calculate

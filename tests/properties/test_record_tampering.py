@@ -14,11 +14,11 @@ from hypothesis import HealthCheck, given, settings
 from hypothesis import strategies as st
 from tests.properties.effort import examples
 
-from covenant_rules.files.loader import load
-from covenant_rules.records import signing
-from covenant_rules.records.record import Record, RecordError, read, serialize_record
-from covenant_rules.records.replay import make_record, recompute
-from covenant_rules.rules.registry import Registry
+from covenant_rules._engine.rules.registry import Registry
+from covenant_rules._load.loader import load
+from covenant_rules._records import signing
+from covenant_rules._records.record import Record, RecordError, read, serialize_record
+from covenant_rules._records.replay import make_record, recompute
 
 pytestmark = pytest.mark.slow
 

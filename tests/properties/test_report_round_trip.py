@@ -21,14 +21,14 @@ from tests.support.cells import cells_of
 from tests.support.folders import HEAD, write
 
 import covenant_rules as cr
-from covenant_rules.compiled.bloc import Report, Waiver
-from covenant_rules.files.loader import load
-from covenant_rules.files.reports.builder import attach_reports
-from covenant_rules.files.reports.readers import read_reports
-from covenant_rules.formula.quantity import Unit
-from covenant_rules.office.xlsx.form import form
-from covenant_rules.output.data.reports_csv import reports_csv
-from covenant_rules.rules.registry import Registry
+from covenant_rules._engine.compiled.bloc import Report, Waiver
+from covenant_rules._engine.formula.quantity import Unit
+from covenant_rules._engine.rules.registry import Registry
+from covenant_rules._load.loader import load
+from covenant_rules._load.report_files import read_reports
+from covenant_rules._load.reports.builder import attach_reports
+from covenant_rules._load.reports_csv import reports_csv
+from covenant_rules._office.xlsx.form import form
 
 from .effort import examples
 

@@ -11,8 +11,8 @@ from hypothesis import strategies as st
 from tests.properties.effort import examples
 from tests.support import strategies
 
-from covenant_rules.analysis.review import review_stages
-from covenant_rules.formula.interval import Interval
+from covenant_rules._analysis.review import review_stages
+from covenant_rules._engine.formula.interval import Interval
 
 pytestmark = pytest.mark.slow
 

@@ -16,13 +16,13 @@ from tests.support.shortcuts import shortcuts_at_once
 from tests.support.years import load_without_lints
 
 import covenant_rules as cr
-from covenant_rules.account import ledger
-from covenant_rules.account.sums import changes_by_step
-from covenant_rules.files.compiled_definition import RECENT_DEFINITIONS
-from covenant_rules.scoring import compiled
-from covenant_rules.scoring.assessment import standards_of
-from covenant_rules.scoring.evidence import evidence_of
-from covenant_rules.scoring.shared_formula import compile_shared
+from covenant_rules._engine.scoring import compiled
+from covenant_rules._engine.scoring.assessment import standards_of
+from covenant_rules._engine.scoring.evidence import evidence_of
+from covenant_rules._engine.scoring.shared_formula import compile_shared
+from covenant_rules._explain.account import ledger
+from covenant_rules._explain.account.sums import changes_by_step
+from covenant_rules._load.compiled_definition import RECENT_DEFINITIONS
 
 pytestmark = pytest.mark.slow
 
@@ -30,7 +30,7 @@ pytestmark = pytest.mark.slow
 @contextmanager
 def own_formulas():
     """Let each unit keep its own formula, as in a replay."""
-    with patch("covenant_rules.scoring.shared_formula.is_replay", lambda: True):
+    with patch("covenant_rules._engine.scoring.shared_formula.is_replay", lambda: True):
         yield
 
 

@@ -15,8 +15,8 @@ from tests.support.shortcuts import shortcuts_at_once, shortcuts_off
 from tests.support.years import plain_year, seeded_tape, year_of
 
 import covenant_rules as cr
-from covenant_rules.compiler.covenant import kept_lines
-from covenant_rules.files.compiled_definition import RECENT_DEFINITIONS
+from covenant_rules._compiler.covenant import kept_lines
+from covenant_rules._load.compiled_definition import RECENT_DEFINITIONS
 
 HEAD = {
     "covenant": "own",
@@ -187,7 +187,7 @@ def test_a_second_bloc_compiles_no_line_of_the_indicator():
     by_rate(80, registry)
     with (
         patch.object(kept_lines, "expand", side_effect=AssertionError),
-        patch("covenant_rules.compiler.covenant.builder.expand", side_effect=AssertionError),
+        patch("covenant_rules._compiler.covenant.builder.expand", side_effect=AssertionError),
     ):
         assert cr.score(by_rate(50, registry))["a"].total == 8
 

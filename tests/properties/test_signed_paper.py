@@ -15,9 +15,9 @@ from tests.properties.effort import examples
 from tests.properties.key_changes import REMOVED, all_changes, changed, paper
 
 import covenant_rules as cr
-from covenant_rules.office.docx import general_terms
-from covenant_rules.rules.registry import Registry
-from covenant_rules.testing.years.strategy import draw_year, seeded_tape
+from covenant_rules._engine.rules.registry import Registry
+from covenant_rules._office.docx import general_terms
+from covenant_rules._testing.years.strategy import draw_year, seeded_tape
 
 pytestmark = pytest.mark.slow
 

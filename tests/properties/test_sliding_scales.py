@@ -8,10 +8,10 @@ from random import Random
 import pytest
 from tests.properties.rule_source import function_of
 
-from covenant_rules.formula.tree import Calculation
-from covenant_rules.rules.rule import Origin, build_rule
-from covenant_rules.text.diagnostics import CovenantError
-from covenant_rules.text.language import Text
+from covenant_rules._common.diagnostics import CovenantError
+from covenant_rules._common.language import Text
+from covenant_rules._engine.formula.tree import Calculation
+from covenant_rules._engine.rules.rule import Origin, build_rule
 
 HEADER = """\
 from typing import Annotated

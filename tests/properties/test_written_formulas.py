@@ -6,15 +6,15 @@ import pytest
 from tests.properties.rule_covenants import covenant_of, row_of
 
 import covenant_rules as cr
-from covenant_rules.formula.reading import read
-from covenant_rules.formula.structure.equality import are_proved_equal
-from covenant_rules.formula.structure.parts import interpreted_formula, proved_formula
-from covenant_rules.formula.tracer.narrowing import without_narrowing
-from covenant_rules.formula.tree import Apply, Calculation, Constant, Op, arrange, rewrite
+from covenant_rules._common.diagnostics import CovenantError
+from covenant_rules._engine.formula.reading import read
+from covenant_rules._engine.formula.structure.equality import are_proved_equal
+from covenant_rules._engine.formula.structure.parts import interpreted_formula, proved_formula
+from covenant_rules._engine.formula.tracer.narrowing import without_narrowing
+from covenant_rules._engine.formula.tree import Apply, Calculation, Constant, Op, arrange, rewrite
+from covenant_rules._explain.rules.clauses import points_of
+from covenant_rules._explain.rules.line_clauses import line_clause
 from covenant_rules.plugin import Sector
-from covenant_rules.text.diagnostics import CovenantError
-from covenant_rules.wording.clauses import points_of
-from covenant_rules.wording.line_clauses import line_clause
 
 from .rule_source import EVIDENCE, HEADER, SETTINGS, Writer, draw, function_of
 

@@ -9,7 +9,7 @@ from tests.properties.act_laws import Verdict
 from tests.properties.small_years import draw_small_year, states_of
 
 import covenant_rules as cr
-from covenant_rules.testing.years.drawing import COVENANT_ID
+from covenant_rules._testing.years.drawing import COVENANT_ID
 
 DECISION = {"authority": "The meeting", "because": "6 of 9 votes"}
 BALLOT = {

@@ -6,10 +6,10 @@ from tests.properties.award_reference import NO_LIMIT, READY_CONDITIONS, READY_Q
 from tests.properties.small_policies import DECISION
 from tests.properties.small_years import COVENANT, draw_small_year
 
-from covenant_rules.testing.years.covenant import ROUNDING_MODES
-from covenant_rules.testing.years.facts import OVERLAPPING_GROUP
-from covenant_rules.testing.years.policy import CLASSES, TIES, USUAL_BASES, PolicyWriter
-from covenant_rules.testing.years.strategy import seeded_tape
+from covenant_rules._testing.years.covenant import ROUNDING_MODES
+from covenant_rules._testing.years.facts import OVERLAPPING_GROUP
+from covenant_rules._testing.years.policy import CLASSES, TIES, USUAL_BASES, PolicyWriter
+from covenant_rules._testing.years.strategy import seeded_tape
 
 FOR_PEOPLE = ("merit", "medal")
 OFFICE = "chair"

@@ -6,18 +6,18 @@ import json
 from fractions import Fraction
 from itertools import product
 
-from covenant_rules.compiled.covenant import Effect, Group
-from covenant_rules.compiled.switches import Role, split_variable_name, switch_symbol
-from covenant_rules.compiled.unscored import is_for_information
-from covenant_rules.formula import tree
-from covenant_rules.formula.quantity import Unit, day_text
-from covenant_rules.formula.reading import ParameterKind, Shape
-from covenant_rules.formula.table import EVERYTHING, Table
-from covenant_rules.formula.tree import Apply, Constant, Op, Symbol, arrange
-from covenant_rules.model.caps import Limits
-from covenant_rules.model.terms import ALWAYS
-from covenant_rules.rules.rule import POINTS_SETTING, bind_rule
-from covenant_rules.text.language import Text, exact_text
+from covenant_rules._common.language import Text, exact_text
+from covenant_rules._engine.compiled.covenant import Effect, Group
+from covenant_rules._engine.compiled.switches import Role, split_variable_name, switch_symbol
+from covenant_rules._engine.compiled.unscored import is_for_information
+from covenant_rules._engine.formula import tree
+from covenant_rules._engine.formula.quantity import Unit, day_text
+from covenant_rules._engine.formula.reading import ParameterKind, Shape
+from covenant_rules._engine.formula.table import EVERYTHING, Table
+from covenant_rules._engine.formula.tree import Apply, Constant, Op, Symbol, arrange
+from covenant_rules._engine.model.caps import Limits
+from covenant_rules._engine.model.terms import ALWAYS
+from covenant_rules._engine.rules.rule import POINTS_SETTING, bind_rule
 
 
 def text(value, pad=""):

@@ -12,7 +12,7 @@ from tests.support import small_covenants
 from tests.support.years import load_without_lints, year_of
 
 import covenant_rules as cr
-from covenant_rules.testing.years.year import report_row
+from covenant_rules._testing.years.year import report_row
 
 MAX_ATTEMPTS = 500
 CHANGES = (0,) * 14 + (-1, 1)

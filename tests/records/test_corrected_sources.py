@@ -8,9 +8,9 @@ from tests.upgrade.linked_years import SOURCE, drawing_on
 
 import covenant_rules as cr
 from covenant_rules import model as m
-from covenant_rules.cli import run
-from covenant_rules.records import replay
-from covenant_rules.text.semantics import undoing
+from covenant_rules._common.semantics import undoing
+from covenant_rules._office.cli import run
+from covenant_rules._records import replay
 
 pytestmark = pytest.mark.slow
 

@@ -13,10 +13,11 @@ from tests.support.folders import write as write_bloc
 
 import covenant_rules as cr
 from covenant_rules import model
-from covenant_rules.files.loader import load
-from covenant_rules.plugin import Number, Points, Quantity, Sector, clamp
-from covenant_rules.records import signing
-from covenant_rules.records.record import (
+from covenant_rules._common.diagnostics import CovenantError, SpecError
+from covenant_rules._engine.rules.registry import Registry
+from covenant_rules._load.loader import load
+from covenant_rules._records import signing
+from covenant_rules._records.record import (
     DEEPEST,
     FORMAT,
     LARGEST,
@@ -32,9 +33,8 @@ from covenant_rules.records.record import (
     read,
     serialize_record,
 )
-from covenant_rules.records.replay import make_record, recompute
-from covenant_rules.rules.registry import Registry
-from covenant_rules.text.diagnostics import CovenantError, SpecError
+from covenant_rules._records.replay import make_record, recompute
+from covenant_rules.plugin import Number, Points, Quantity, Sector, clamp
 
 # a: 10 - 1 x 0.5 = 9.5; b: 10 - 3 x 0.5 = 8.5
 REPORTS = "a,final,n,1,\nb,final,n,3,theo biên bản\n"

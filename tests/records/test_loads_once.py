@@ -4,7 +4,7 @@ import pytest
 from attrs import evolve
 
 import covenant_rules as cr
-from covenant_rules.records import texts
+from covenant_rules._records import texts
 
 YEAR = "specs/nghe-an/du-thao/2025"
 

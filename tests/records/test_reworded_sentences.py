@@ -12,9 +12,9 @@ import pytest
 from attrs import evolve
 
 import covenant_rules as cr
-from covenant_rules.rules.registry import Plugin
-from covenant_rules.rules.rule import Better
-from covenant_rules.text.language import CATALOGUE
+from covenant_rules._common.language import CATALOGUE
+from covenant_rules._engine.rules.registry import Plugin
+from covenant_rules._engine.rules.rule import Better
 
 ROOT = Path(__file__).parents[2]
 UNRANKED = ROOT / "specs/tien-giang/moi-truong/mau"
@@ -23,7 +23,7 @@ SENTENCES = ("awards", "files", "ledger", "links", "sentences", "standings", "cl
 PROGRAM = """
 import sys
 from pathlib import Path
-from covenant_rules.text import language
+from covenant_rules._common import language
 language.CATALOGUE = Path(sys.argv[1])
 import covenant_rules as cr
 
@@ -54,7 +54,7 @@ def test_records_outlive_a_rewording(tmp_path):
 
 
 def test_the_status_and_the_offices_own_reason_are_still_compared():
-    from covenant_rules.records.results import comparable
+    from covenant_rules._records.results import comparable
 
     results = json.loads(cr.record(cr.load(UNRANKED)))["parts"]["results"]["value"]
     unclassified = next(unit for unit in results["units"] if unit["status"] == "not_classified")

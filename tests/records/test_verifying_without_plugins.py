@@ -12,11 +12,11 @@ from tests.support.folders import write as write_bloc
 
 import covenant_rules as cr
 from covenant_rules import plugin
-from covenant_rules.cli import run
-from covenant_rules.records import signing
-from covenant_rules.records.record import Record, read, serialize_record
-from covenant_rules.records.sectors import restore_sectors, store_sectors
-from covenant_rules.rules.indicators import CHOICES
+from covenant_rules._engine.rules.indicators import CHOICES
+from covenant_rules._office.cli import run
+from covenant_rules._records import signing
+from covenant_rules._records.record import Record, read, serialize_record
+from covenant_rules._records.sectors import restore_sectors, store_sectors
 
 BLOC_OF_2017 = Path(__file__).parents[2] / "specs/kien-giang/khoi-1/2017-illustration"
 BARE = cr.Registry.of()

@@ -1,6 +1,6 @@
 """Small years to record, and their records in the first format."""
 
-from covenant_rules.records.record import Record
+from covenant_rules._records.record import Record
 
 SHEET = """
     measures:

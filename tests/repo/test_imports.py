@@ -92,7 +92,7 @@ EXAMPLES = [block for block in blocks(ROOT / "README.md") if block.mark.endswith
 
 def imports_office(program, folder):
     script = folder / "program.py"
-    script.write_text(f"{program}\nimport sys\nprint('covenant_rules.office' in sys.modules)\n", encoding="utf-8")
+    script.write_text(f"{program}\nimport sys\nprint('covenant_rules._office' in sys.modules)\n", encoding="utf-8")
     process = subprocess.run([sys.executable, "-X", "utf8", script], capture_output=True, encoding="utf-8", check=True)
     return process.stdout.splitlines()[-1] == "True"
 

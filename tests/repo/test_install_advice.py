@@ -10,7 +10,7 @@ from pathlib import Path
 import pytest
 
 import covenant_rules as cr
-from covenant_rules.text import installation
+from covenant_rules._common import installation
 
 ROOT = Path(__file__).parents[2]
 
@@ -69,16 +69,12 @@ BLOC = "cr.load('specs/nghe-an/du-thao/2025')"
         (
             "columns",
             "pyarrow",
-            "from covenant_rules.files.tabular import frame_reader; frame_reader.parquet_table(b'', 'a.parquet')",
+            "from covenant_rules._load.tabular import frame_reader; frame_reader.parquet_table(b'', 'a.parquet')",
         ),
-        (
-            "pdf",
-            "pdfplumber",
-            "from covenant_rules.office.readers import pdf_reader; pdf_reader.read_pdf(b'', 'a.pdf')",
-        ),
-        ("sign", "cryptography", "from covenant_rules.records import signing; signing._library()"),
+        ("pdf", "pdfplumber", "from covenant_rules._load.readers import pdf_reader; pdf_reader.read_pdf(b'', 'a.pdf')"),
+        ("sign", "cryptography", "from covenant_rules._records import signing; signing._library()"),
         ("spark", "polars", "import covenant_rules.spark"),
-        ("testing", "hypothesis", "from covenant_rules.cli import plugins; plugins.check_command('police')"),
+        ("testing", "hypothesis", "from covenant_rules._office.cli import plugins; plugins.check_command('police')"),
     ],
     ids=["prove", "batch", "parquet", "pdf", "sign", "spark", "testing"],
 )

@@ -9,8 +9,8 @@ from pathlib import Path
 import pytest
 
 import covenant_rules as cr
-from covenant_rules.cli import run
-from covenant_rules.text import installation
+from covenant_rules._common import installation
+from covenant_rules._office.cli import run
 
 ROOT = Path(__file__).parents[2]
 SUBPROJECTS = [*sorted(ROOT.glob("plugins/covenant-rules-*")), ROOT / "server"]

@@ -15,7 +15,7 @@ import docx
 import openpyxl
 import pytest
 
-from covenant_rules.cli import run
+from covenant_rules._office.cli import run
 
 BUNDLE = os.environ.get("COVENANT_RULES_BUNDLE")
 pytestmark = [pytest.mark.external, pytest.mark.skipif(not BUNDLE, reason="run by .ci/windows")]

@@ -6,7 +6,7 @@ import pytest
 from tests.support.own_rules import declare, function_of
 
 import covenant_rules as cr
-from covenant_rules.formula.tracer import paths
+from covenant_rules._engine.formula.tracer import paths
 
 # The code, the refused body, the words of the advice, the body that follows them, a figure and its points.
 ADVICE = [

@@ -10,9 +10,9 @@ from attrs import evolve
 
 import covenant_rules as cr
 from covenant_rules import model as m
+from covenant_rules._testing import checks
+from covenant_rules._testing.cases import read_cases
 from covenant_rules.plugin import Number, Points, Quantity, Sector, bands, clamp, when
-from covenant_rules.testing import checks
-from covenant_rules.testing.cases import read_cases
 
 PERCENT = Quantity("percent", low=0, high=100)
 Share = Annotated[Number, PERCENT]

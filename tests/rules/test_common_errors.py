@@ -7,8 +7,8 @@ import pytest
 import covenant_rules as cr
 from covenant_rules import Registry
 from covenant_rules import model as m
+from covenant_rules._common.diagnostics import CovenantError
 from covenant_rules.plugin import Amount, Number, Points, Quantity, Sector
-from covenant_rules.text.diagnostics import CovenantError
 
 RULE = """\
 import math

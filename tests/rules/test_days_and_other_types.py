@@ -9,9 +9,9 @@ import pytest
 from tests.support.own_rules import declare, function_of
 
 import covenant_rules as cr
+from covenant_rules._common.diagnostics import CovenantError
+from covenant_rules._common.language import Text
 from covenant_rules.plugin import Points, Sector
-from covenant_rules.text.diagnostics import CovenantError
-from covenant_rules.text.language import Text
 
 BEFORE = """\
 import datetime, pathlib, uuid

@@ -6,9 +6,9 @@ from typing import Annotated
 import pytest
 
 import covenant_rules as cr
+from covenant_rules._engine.rules.rule import Origin
+from covenant_rules._engine.rules.sector import load_sector
 from covenant_rules.plugin import Number, Points, Quantity, Sector
-from covenant_rules.rules.rule import Origin
-from covenant_rules.rules.sector import load_sector
 
 Count = Annotated[Number, Quantity("count", low=0, high=5)]
 

@@ -8,7 +8,7 @@ import pytest
 
 import covenant_rules as cr
 from covenant_rules import model as m
-from covenant_rules.compiled.targets import targets_of
+from covenant_rules._engine.compiled.targets import targets_of
 
 SIGNED = {name: m.Measure(name.title(), "number", low=-1000, high=1000) for name in ("profit", "plan")}
 PROFITS = (10, -50, -60, -200)

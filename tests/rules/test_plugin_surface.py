@@ -4,7 +4,7 @@ from fractions import Fraction
 from pathlib import Path
 
 from covenant_rules import plugin
-from covenant_rules.rules.registry import Registry
+from covenant_rules._engine.rules.registry import Registry
 
 ROOT = Path(__file__).parents[2]
 PLUGIN = ROOT / "tests" / "typing" / "police_plugin.py"  # mypy reads it with the sources

@@ -8,7 +8,7 @@ import pytest
 from tests.support.own_rules import declare, function_of
 
 import covenant_rules as cr
-from covenant_rules.formula.tracer.floats import number_meant
+from covenant_rules._engine.formula.tracer.floats import number_meant
 from covenant_rules.plugin import Number, Points, Quantity, Sector
 
 THIRD = Fraction(1, 3)

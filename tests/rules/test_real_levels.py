@@ -8,10 +8,10 @@ import pytest
 from tests.support.own_rules import declare, function_of
 
 import covenant_rules as cr
-from covenant_rules.formula.reading import Reader
-from covenant_rules.formula.tracer.paths import Trace
+from covenant_rules._engine.formula.reading import Reader
+from covenant_rules._engine.formula.tracer.paths import Trace
+from covenant_rules._engine.rules.rule import fingerprint_of, readings_by_guess
 from covenant_rules.plugin import Band, Row, Table
-from covenant_rules.rules.rule import fingerprint_of, readings_by_guess
 
 pytestmark = pytest.mark.bulk
 

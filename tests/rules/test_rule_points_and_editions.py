@@ -5,14 +5,14 @@ from typing import Annotated
 
 import pytest
 
-from covenant_rules.formula.interval import Interval
-from covenant_rules.formula.reading import Yield
-from covenant_rules.formula.table import Band, Row, Table
+from covenant_rules._common.diagnostics import NumberError, RuleError, UnknownRuleError
+from covenant_rules._common.language import Text
+from covenant_rules._engine.formula.interval import Interval
+from covenant_rules._engine.formula.reading import Yield
+from covenant_rules._engine.formula.table import Band, Row, Table
+from covenant_rules._engine.rules.registry import Registry
+from covenant_rules._engine.rules.rule import Better, Origin, build_rule, fits_declared_result
 from covenant_rules.plugin import Number, Points, Quantity, Sector, Shape, Signed, TableOver, bands, clamp
-from covenant_rules.rules.registry import Registry
-from covenant_rules.rules.rule import Better, Origin, build_rule, fits_declared_result
-from covenant_rules.text.diagnostics import NumberError, RuleError, UnknownRuleError
-from covenant_rules.text.language import Text
 
 Minutes = Annotated[Number, Quantity("min", low=0, high=240, decimals=1)]
 Goal = Annotated[Number, Quantity("min", low=1, high=120, decimals=1)]

@@ -5,11 +5,11 @@ import inspect
 import pytest
 from tests.formula import faulty_rules
 
+from covenant_rules._common.diagnostics import RuleError
+from covenant_rules._common.language import Text
+from covenant_rules._engine.rules.rule import Origin
+from covenant_rules._engine.rules.sector import load_sector
 from covenant_rules.plugin import Amount, Points, Quantity, Sector
-from covenant_rules.rules.rule import Origin
-from covenant_rules.rules.sector import load_sector
-from covenant_rules.text.diagnostics import RuleError
-from covenant_rules.text.language import Text
 
 ORIGIN = Origin("covenant-rules-tourism", "1.0")
 

@@ -23,19 +23,19 @@ from tests.support import strategies
 from tests.support.diagnostic_cases import CASES
 from tests.support.unset_keys import with_empty_lists, with_nulls
 
-from covenant_rules.compiler.documents.in_memory import to_yaml_text
-from covenant_rules.compiler.documents.problems import Problems
-from covenant_rules.compiler.documents.yaml_parser import parse_yaml
-from covenant_rules.compiler.policy.builder import compile_policy
-from covenant_rules.compiler.unset_keys import without_unset_keys
-from covenant_rules.files.json_schema import document_schema
-from covenant_rules.files.loader import inspect_files
-from covenant_rules.files.year_files import Files
-from covenant_rules.model.awards import Awards
-from covenant_rules.model.values import Scalar
-from covenant_rules.rules.registry import Registry
+from covenant_rules._common.diagnostics import SpecError
+from covenant_rules._compiler.documents.in_memory import to_yaml_text
+from covenant_rules._compiler.documents.problems import Problems
+from covenant_rules._compiler.documents.yaml_parser import parse_yaml
+from covenant_rules._compiler.policy.builder import compile_policy
+from covenant_rules._compiler.unset_keys import without_unset_keys
+from covenant_rules._engine.model.awards import Awards
+from covenant_rules._engine.model.values import Scalar
+from covenant_rules._engine.rules.registry import Registry
+from covenant_rules._load.json_schema import document_schema
+from covenant_rules._load.loader import inspect_files
+from covenant_rules._load.year_files import Files
 from covenant_rules.testing import bloc_years
-from covenant_rules.text.diagnostics import SpecError
 
 from . import policies
 

@@ -4,12 +4,13 @@ from fractions import Fraction
 
 import pytest
 
-from covenant_rules.compiled.covenant import Content, Effect, Group
-from covenant_rules.formula import tree
-from covenant_rules.formula.tree import ONE, ZERO, Constant
-from covenant_rules.model.caps import Limits, Parts, apply_caps_stepwise
-from covenant_rules.model.terms import Combine, NotApplicable
-from covenant_rules.scoring.combining import (
+from covenant_rules._common.language import Text
+from covenant_rules._engine.compiled.covenant import Content, Effect, Group
+from covenant_rules._engine.formula import tree
+from covenant_rules._engine.formula.tree import ONE, ZERO, Constant
+from covenant_rules._engine.model.caps import Limits, Parts, apply_caps_stepwise
+from covenant_rules._engine.model.terms import Combine, NotApplicable
+from covenant_rules._engine.scoring.combining import (
     NOTHING,
     Child,
     Removal,
@@ -22,7 +23,6 @@ from covenant_rules.scoring.combining import (
     scaled,
     scaling,
 )
-from covenant_rules.text.language import Text
 
 
 def parts(award, bonus=0, penalty=0, applies=1):

@@ -6,7 +6,7 @@ import pytest
 from tests.support.percent_years import write_staged_year
 
 import covenant_rules as cr
-from covenant_rules.cli import run
+from covenant_rules._office.cli import run
 
 CORRECTS = {"standing_body": "final"}
 CORRECTED = {"final": 96, "standing_body": 89}

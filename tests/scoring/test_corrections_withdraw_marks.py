@@ -8,7 +8,7 @@ import polars as pl
 import pytest
 
 import covenant_rules as cr
-from covenant_rules.office.xlsx.form import form
+from covenant_rules._office.xlsx.form import form
 
 STAGE = "standing_body"
 LATE = {"id": "late", "penalty": "core.per_case", "with": {"each": 2}, "from": {"count": "late"}}

@@ -9,8 +9,8 @@ import pytest
 from benchmarks.drawn_blocs import draw_bloc
 
 import covenant_rules as cr
-from covenant_rules.compiler.covenant.builder import MAX_LINES
-from covenant_rules.files.compiled_definition import RECENT_DEFINITIONS
+from covenant_rules._compiler.covenant.builder import MAX_LINES
+from covenant_rules._load.compiled_definition import RECENT_DEFINITIONS
 
 LINKED_YEAR = next(Path("specs").rglob("links.yaml")).parent
 YEARS = {

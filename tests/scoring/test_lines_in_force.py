@@ -1,7 +1,7 @@
 """A criterion applies to a unit while any of its awards is in force."""
 
 import covenant_rules as cr
-from covenant_rules.testing.worked_cases import COVENANT
+from covenant_rules._testing.worked_cases import COVENANT
 
 
 def test_one_of_two_awards_in_force_is_enough():

@@ -3,10 +3,10 @@
 import pytest
 from tests.support.years import year_of
 
-from covenant_rules.formula.direction import tight_ranges
-from covenant_rules.formula.ranges import ranges
-from covenant_rules.scoring.compiled import compile_covenant
-from covenant_rules.scoring.evidence import evidence_of, known_values
+from covenant_rules._engine.formula.direction import tight_ranges
+from covenant_rules._engine.formula.ranges import ranges
+from covenant_rules._engine.scoring.compiled import compile_covenant
+from covenant_rules._engine.scoring.evidence import evidence_of, known_values
 
 
 @pytest.mark.bulk

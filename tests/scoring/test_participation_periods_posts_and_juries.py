@@ -10,13 +10,13 @@ import pytest
 from rich.console import Console
 
 import covenant_rules as cr
-from covenant_rules.account.awaited import awaited_data_notes
-from covenant_rules.formula.interval import Interval
-from covenant_rules.output.data.reports_csv import reports_csv
-from covenant_rules.output.data.standings_csv import csv_text
-from covenant_rules.output.terminal.standings import StandingsTable
-from covenant_rules.scoring.assessment import standards_of
-from covenant_rules.scoring.evidence import evidence_of, value_of
+from covenant_rules._engine.formula.interval import Interval
+from covenant_rules._engine.scoring.assessment import standards_of
+from covenant_rules._engine.scoring.evidence import evidence_of, value_of
+from covenant_rules._explain.account.awaited import awaited_data_notes
+from covenant_rules._load.reports_csv import reports_csv
+from covenant_rules._office.data.standings_csv import csv_text
+from covenant_rules._office.terminal.standings import StandingsTable
 
 from .years import (
     MONTHS,

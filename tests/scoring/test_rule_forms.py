@@ -10,12 +10,12 @@ import pytest
 import yaml
 
 from covenant_rules import conclude, load, score
-from covenant_rules.files.loader import check, inspect_files
-from covenant_rules.files.year_files import Files
-from covenant_rules.rules.registry import Registry
-from covenant_rules.scoring.scorecard import Status
-from covenant_rules.scoring.standing import Standings
-from covenant_rules.text.diagnostics import SpecError
+from covenant_rules._common.diagnostics import SpecError
+from covenant_rules._engine.rules.registry import Registry
+from covenant_rules._engine.scoring.scorecard import Status
+from covenant_rules._engine.scoring.standing import Standings
+from covenant_rules._load.loader import check, inspect_files
+from covenant_rules._load.year_files import Files
 
 ROOT = Path(__file__).parents[2]
 SPECS = ROOT / "specs" / "rule-forms"

@@ -8,10 +8,10 @@ from tests.scoring import years
 from tests.support.folders import HEAD, load_bloc
 
 import covenant_rules as cr
-from covenant_rules.formula.interval import Interval
-from covenant_rules.scoring.scorecard import Status
-from covenant_rules.text.diagnostics import ReportError, SpecError
-from covenant_rules.text.language import Text
+from covenant_rules._common.diagnostics import ReportError, SpecError
+from covenant_rules._common.language import Text
+from covenant_rules._engine.formula.interval import Interval
+from covenant_rules._engine.scoring.scorecard import Status
 
 TWO = """
 units:

@@ -9,15 +9,15 @@ from tests.support.folders import load_bloc
 from tests.support.standings import rank
 
 import covenant_rules as cr
-from covenant_rules.compiled.covenant import Content, Covenant, Ranking, TieBreaker
-from covenant_rules.formula.interval import Interval
-from covenant_rules.formula.rounding import RoundingMode
-from covenant_rules.model.terms import Combine, Method, Rounding, Stage
-from covenant_rules.scoring.report_checks import choose_stage
-from covenant_rules.scoring.scorecard import Earned, Scorecard, Status
-from covenant_rules.scoring.standing import Position
-from covenant_rules.text.diagnostics import ReportError
-from covenant_rules.text.language import Text
+from covenant_rules._common.diagnostics import ReportError
+from covenant_rules._common.language import Text
+from covenant_rules._engine.compiled.covenant import Content, Covenant, Ranking, TieBreaker
+from covenant_rules._engine.formula.interval import Interval
+from covenant_rules._engine.formula.rounding import RoundingMode
+from covenant_rules._engine.model.terms import Combine, Method, Rounding, Stage
+from covenant_rules._engine.scoring.report_checks import choose_stage
+from covenant_rules._engine.scoring.scorecard import Earned, Scorecard, Status
+from covenant_rules._engine.scoring.standing import Position
 
 BONUS, PENALTY, FIRST_CONTENT = TieBreaker("bonus"), TieBreaker("penalty"), TieBreaker("points", "1")
 

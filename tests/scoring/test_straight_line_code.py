@@ -10,15 +10,15 @@ from tests.differential.covenants import draw
 from tests.support.years import load_without_lints, year_of
 
 import covenant_rules as cr
-from covenant_rules.formula import tree
-from covenant_rules.formula.program import UnsupportedFormulaError
-from covenant_rules.formula.quantity import Quantity
-from covenant_rules.formula.straight_line import compile_formulas
-from covenant_rules.formula.tree import Symbol, symbols
-from covenant_rules.scoring._shortcuts import generated_code
-from covenant_rules.scoring._shortcuts.straight_line import StraightLine
-from covenant_rules.scoring.compiled import compile_covenant
-from covenant_rules.scoring.evidence import evidence_of
+from covenant_rules._engine.formula import tree
+from covenant_rules._engine.formula.program import UnsupportedFormulaError
+from covenant_rules._engine.formula.quantity import Quantity
+from covenant_rules._engine.formula.straight_line import compile_formulas
+from covenant_rules._engine.formula.tree import Symbol, symbols
+from covenant_rules._engine.scoring._shortcuts import generated_code
+from covenant_rules._engine.scoring._shortcuts.straight_line import StraightLine
+from covenant_rules._engine.scoring.compiled import compile_covenant
+from covenant_rules._engine.scoring.evidence import evidence_of
 
 
 @pytest.mark.parametrize("number", [(-1, 1), (21, 2), (1, 4), (1, 3), (3, 10)])

@@ -7,7 +7,7 @@ import pytest
 from tests.support.one_criterion import covenant_of, points, scored
 
 import covenant_rules as cr
-from covenant_rules.office.xlsx.covenant import bloc_workbook
+from covenant_rules._office.xlsx.covenant import bloc_workbook
 from covenant_rules.plugin import Citation, Number, Points, Quantity, Sector, when
 
 MEASURES = {"fires": {"title": "Fires", "unit": "count", "low": 0, "high": 1000}}

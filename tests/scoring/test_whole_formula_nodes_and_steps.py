@@ -5,12 +5,13 @@ from fractions import Fraction
 
 import pytest
 
-from covenant_rules.compiled.covenant import Content, Covenant, Criterion, Effect, Group, Line, Ranking
-from covenant_rules.formula import tree
-from covenant_rules.formula.rounding import RoundingMode
-from covenant_rules.formula.tree import ZERO, Symbol, evaluate
-from covenant_rules.model.caps import Limits
-from covenant_rules.model.terms import (
+from covenant_rules._common.language import Text
+from covenant_rules._engine.compiled.covenant import Content, Covenant, Criterion, Effect, Group, Line, Ranking
+from covenant_rules._engine.formula import tree
+from covenant_rules._engine.formula.rounding import RoundingMode
+from covenant_rules._engine.formula.tree import ZERO, Symbol, evaluate
+from covenant_rules._engine.model.caps import Limits
+from covenant_rules._engine.model.terms import (
     ALWAYS,
     Combine,
     Dates,
@@ -22,8 +23,7 @@ from covenant_rules.model.terms import (
     Stage,
     Unknown,
 )
-from covenant_rules.scoring.whole import OVERALL, Step, build_whole_formula, open_symbols, step_symbols
-from covenant_rules.text.language import Text
+from covenant_rules._engine.scoring.whole import OVERALL, Step, build_whole_formula, open_symbols, step_symbols
 
 TEXT = Text.same("x")
 AWARD, BONUS, PENALTY, VETO = Effect

@@ -1,8 +1,8 @@
 """Cells of a CSV text or a frame, for tests that look at the reading itself."""
 
-from covenant_rules.compiler.documents.in_memory import Given
-from covenant_rules.files.reports.readers import read_reports
-from covenant_rules.files.tabular.cells import expand_bundles
+from covenant_rules._compiler.documents.in_memory import Given
+from covenant_rules._load.report_files import read_reports
+from covenant_rules._load.tabular.cells import expand_bundles
 
 
 def cells_of(source, bloc, problems):

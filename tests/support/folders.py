@@ -2,8 +2,8 @@
 
 from textwrap import dedent
 
-from covenant_rules.files.loader import load
-from covenant_rules.rules.registry import Registry
+from covenant_rules._engine.rules.registry import Registry
+from covenant_rules._load.loader import load
 
 HEAD = """\
 covenant: thu

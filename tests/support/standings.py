@@ -4,8 +4,8 @@ from fractions import Fraction
 
 from attrs import evolve
 
-from covenant_rules.formula.interval import Interval
-from covenant_rules.scoring import ranking
+from covenant_rules._engine.formula.interval import Interval
+from covenant_rules._engine.scoring import ranking
 
 ZERO = Interval.point(Fraction(0))
 

@@ -13,15 +13,15 @@ from hypothesis import strategies as st
 from tests.support import trees
 from tests.support.years import plain_bloc, plain_covenant
 
-from covenant_rules.compiled.bloc import Bloc
-from covenant_rules.compiled.covenant import Covenant
-from covenant_rules.formula.quantity import Quantity
-from covenant_rules.formula.reading import Shape
-from covenant_rules.formula.table import Table
-from covenant_rules.formula.tree import Node
-from covenant_rules.rules.rule import Rule
-from covenant_rules.testing import samples
-from covenant_rules.testing.samples import Tape, tape_strategy
+from covenant_rules._engine.compiled.bloc import Bloc
+from covenant_rules._engine.compiled.covenant import Covenant
+from covenant_rules._engine.formula.quantity import Quantity
+from covenant_rules._engine.formula.reading import Shape
+from covenant_rules._engine.formula.table import Table
+from covenant_rules._engine.formula.tree import Node
+from covenant_rules._engine.rules.rule import Rule
+from covenant_rules._testing import samples
+from covenant_rules._testing.samples import Tape, tape_strategy
 
 
 def numbers(low: int | Fraction = 0, high: int | Fraction = 10) -> st.SearchStrategy[Fraction]:

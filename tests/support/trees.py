@@ -4,10 +4,10 @@ from __future__ import annotations
 
 from fractions import Fraction
 
-from covenant_rules.formula.quantity import Quantity, Unit
-from covenant_rules.formula.rounding import RoundingMode
-from covenant_rules.formula.tree import Apply, Constant, Node, Op, Symbol
-from covenant_rules.testing.samples import LEVELS, QUARTER, Tape, draw_table
+from covenant_rules._engine.formula.quantity import Quantity, Unit
+from covenant_rules._engine.formula.rounding import RoundingMode
+from covenant_rules._engine.formula.tree import Apply, Constant, Node, Op, Symbol
+from covenant_rules._testing.samples import LEVELS, QUARTER, Tape, draw_table
 
 DEEPEST = 3
 _COLUMNS = {"one": Quantity("any", -5, 5), "two": Quantity("any", 0, 3)}

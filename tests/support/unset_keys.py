@@ -2,8 +2,8 @@
 
 from functools import cache
 
-from covenant_rules.files.json_schema import document_schema
-from covenant_rules.rules.registry import Registry
+from covenant_rules._engine.rules.registry import Registry
+from covenant_rules._load.json_schema import document_schema
 
 SOURCE_KEYS = ("sum", "mean", "least", "median", "ratio", "low", "high", "capped", "bloc", "of")
 SETTINGS = ("each", "per", "most", "below")

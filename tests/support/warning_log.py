@@ -4,7 +4,7 @@ import logging
 from contextlib import contextmanager
 from logging.handlers import BufferingHandler
 
-from covenant_rules.text import warning_log
+from covenant_rules._common import warning_log
 
 
 @contextmanager

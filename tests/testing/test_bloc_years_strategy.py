@@ -5,10 +5,10 @@ from hypothesis import HealthCheck, Phase, given, settings
 from tests.support.years import year_of
 
 import covenant_rules as cr
-from covenant_rules.files.json_schema import document_schema
+from covenant_rules._load.json_schema import document_schema
+from covenant_rules._testing.years.covenant import nodes_of
+from covenant_rules._testing.years.strategy import draw_year, seeded_tape
 from covenant_rules.testing import bloc_years
-from covenant_rules.testing.years.covenant import nodes_of
-from covenant_rules.testing.years.strategy import draw_year, seeded_tape
 
 pytestmark = pytest.mark.bulk
 

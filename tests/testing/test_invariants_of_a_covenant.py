@@ -51,16 +51,16 @@ def test_a_penalty_that_falls_for_one_more_late_file_is_found():
 @pytest.mark.parametrize(
     ("invariant", "target", "fault", "message"),
     [
-        ("ranges_hold", "covenant_rules.formula.interval.Interval.within", lambda *_: False, "is shown as"),
+        ("ranges_hold", "covenant_rules._engine.formula.interval.Interval.within", lambda *_: False, "is shown as"),
         (
             "accounts_add_up",
-            "covenant_rules.testing.covenants.laws.add",
+            "covenant_rules._testing.covenants.laws.add",
             lambda total, _: total,
             "the entries add up to 0",
         ),
         (
             "routes_agree",
-            "covenant_rules.testing.covenants.laws.Fraction",
+            "covenant_rules._testing.covenants.laws.Fraction",
             lambda end: Fraction(end) + 1,
             "a data frame gives",
         ),

@@ -6,9 +6,9 @@ from importlib.resources import files
 
 import pytest
 
-from covenant_rules.text.language import key_for_count, say, word, words
+from covenant_rules._common.language import key_for_count, say, word, words
 
-FOLDER = files("covenant_rules.text").joinpath("catalogue")
+FOLDER = files("covenant_rules._common").joinpath("catalogue")
 SUBJECTS = sorted(f.name.removesuffix(".toml") for f in FOLDER.iterdir() if f.name not in ("help.toml", "messages"))
 
 

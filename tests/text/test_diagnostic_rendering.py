@@ -2,8 +2,16 @@
 
 import pytest
 
-from covenant_rules.text.diagnostics import Severity, Span, catalogue, diagnostic, did_you_mean, in_file_order, render
-from covenant_rules.text.language import Text
+from covenant_rules._common.diagnostics import (
+    Severity,
+    Span,
+    catalogue,
+    diagnostic,
+    did_you_mean,
+    in_file_order,
+    render,
+)
+from covenant_rules._common.language import Text
 
 LINE = "        rule: police.respons_time"
 

@@ -2,7 +2,7 @@
 
 from importlib.metadata import PackageNotFoundError, version
 
-from covenant_rules import version as module
+from covenant_rules._common import version as module
 
 
 def test_engine(monkeypatch):

@@ -2,8 +2,8 @@
 
 import pytest
 
-from covenant_rules.text import diagnostics as errors
-from covenant_rules.text.diagnostics import Span, diagnostic
+from covenant_rules._common import diagnostics as errors
+from covenant_rules._common.diagnostics import Span, diagnostic
 
 
 @pytest.mark.parametrize(

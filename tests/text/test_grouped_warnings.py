@@ -3,7 +3,7 @@
 import random
 import re
 
-from covenant_rules.text.diagnostics import Span, diagnostic, render_diagnostics
+from covenant_rules._common.diagnostics import Span, diagnostic, render_diagnostics
 
 
 def rounded_cells(folder, files, cells):

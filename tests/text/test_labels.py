@@ -6,8 +6,8 @@ from pathlib import Path
 import pytest
 
 import covenant_rules as cr
-from covenant_rules.rules.indicators import CHOICES
-from covenant_rules.text.language import word
+from covenant_rules._common.language import word
+from covenant_rules._engine.rules.indicators import CHOICES
 
 SCHEMAS = Path(__file__).parents[2] / "specs/schema/v1"
 

@@ -4,7 +4,7 @@ from fractions import Fraction
 
 import pytest
 
-from covenant_rules.text.language import Text, decimal_places, exact_text, fold_for_search, number_text
+from covenant_rules._common.language import Text, decimal_places, exact_text, fold_for_search, number_text
 
 
 def test_titles_are_compared_in_nfc():

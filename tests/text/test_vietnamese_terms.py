@@ -5,13 +5,13 @@ from pathlib import Path
 
 import pytest
 
-from covenant_rules.cli import run
+from covenant_rules._office.cli import run
 
 ROOT = Path(__file__).parents[2]
 TEXTS = [
     ROOT / "README.vi.md",
     *sorted(ROOT.glob("docs/vi/*.md")),
-    *sorted(ROOT.glob("src/covenant_rules/text/catalogue/**/*.toml")),
+    *sorted(ROOT.glob("src/covenant_rules/_common/catalogue/**/*.toml")),
     *sorted(ROOT.glob("server/src/*/locale/*/LC_MESSAGES/django.po")),
 ]
 # "Máy" is right for a computer and "chương trình" for another program, so only the product's deeds are sought.

@@ -14,10 +14,10 @@ from tests.support.warning_log import logged_texts
 
 import covenant_rules as cr
 from covenant_rules import model as m
-from covenant_rules.cli import run
-from covenant_rules.rules.ready import Kind
+from covenant_rules._common.warning_log import muted
+from covenant_rules._engine.rules.ready import Kind
+from covenant_rules._office.cli import run
 from covenant_rules.testing import invariants
-from covenant_rules.text.warning_log import muted
 
 FILES = m.Criterion("files", "Files", 60, rule="core.percentage")
 LATE = m.Criterion("late", "Late", 40, rule="core.declining", with_={"each": 2})
@@ -140,7 +140,7 @@ def test_no_message_that_is_logged_with_its_values_has_a_place_for_a_unit():
         *("shared", "sum", "used", "value"),
     }
     placeholders = set()
-    for page in files("covenant_rules.text").joinpath("catalogue/messages").iterdir():
+    for page in files("covenant_rules._common").joinpath("catalogue/messages").iterdir():
         for code, entry in tomllib.loads(page.read_text("utf-8")).items():
             if code.startswith(("W165", "W3")) and entry["affects_results"]:
                 placeholders.update(re.findall(r"\{(\w+)", f"{entry['en']} {entry.get('detailed', '')}"))

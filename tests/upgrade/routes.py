@@ -41,9 +41,9 @@ def from_workbook(case, registry=None):
 
 def from_pickle(case, registry=None):
     """Open the pickle in the release that wrote it, and through `unpickle` in a later one."""
-    if not find_spec("covenant_rules.cli.unpickle"):
+    if not find_spec("covenant_rules._office.cli.unpickle"):
         return pickle.loads((case / PICKLE).read_bytes())
-    from covenant_rules.cli import run
+    from covenant_rules._office.cli import run
 
     out = case / "unpickled"
     if not out.exists():

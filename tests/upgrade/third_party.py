@@ -12,8 +12,8 @@ from tests.upgrade import corrected_years, province, releases, routes
 from tests.upgrade.ready_years import profile_settings, years_of_profiles
 
 import covenant_rules as cr
-from covenant_rules.testing import kit
-from covenant_rules.testing.subject import subject
+from covenant_rules._testing import kit
+from covenant_rules._testing.subject import subject
 
 SECTOR = province.sector.id
 MODULE = "covenant_rules_province"
@@ -65,7 +65,7 @@ def _year_of_callers():
 
 
 def check(folder):
-    from covenant_rules.testing.published import Publication  # 0.7.0 lacks it
+    from covenant_rules._testing.published import Publication  # 0.7.0 lacks it
 
     sys.path.append(str(folder))
     publication = Publication(subject(SECTOR))

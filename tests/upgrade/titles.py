@@ -26,8 +26,8 @@ def shipped_titles():
 
 def lost_titles(before: Mapping, today: Mapping):
     """Return a line for each title of *before* by which today's readers would not find its owner."""
-    from covenant_rules.office.forms.scoring_rows import PRESENT_TITLES, title_key
-    from covenant_rules.text.names import name_key
+    from covenant_rules._common.names import name_key
+    from covenant_rules._load.forms.scoring_rows import PRESENT_TITLES, title_key
 
     lost = []
     for name, titles in before["measures"].items():

@@ -9,10 +9,10 @@ from typing import get_args
 from tests.upgrade import corrected_years, releases, routes
 
 import covenant_rules as cr
-from covenant_rules.records.record import INPUTS, read
-from covenant_rules.testing.years.covenant import nodes_of
-from covenant_rules.testing.years.drawing import Feature
-from covenant_rules.testing.years.strategy import draw_year, seeded_tape
+from covenant_rules._records.record import INPUTS, read
+from covenant_rules._testing.years.covenant import nodes_of
+from covenant_rules._testing.years.drawing import Feature
+from covenant_rules._testing.years.strategy import draw_year, seeded_tape
 
 COUNCIL = "council"
 THEMED_SINCE = 11

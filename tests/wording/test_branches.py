@@ -8,9 +8,9 @@ from tests.support.own_rules import declare, function_of
 from tests.support.small_covenants import COUNT, SHARE, covenant, criterion
 
 import covenant_rules as cr
+from covenant_rules._explain.rules.methods import Method
+from covenant_rules._testing import checks
 from covenant_rules.plugin import Number, Points, Quantity, Sector
-from covenant_rules.testing import checks
-from covenant_rules.wording.methods import Method
 
 DANGERS = ("low", "high")
 Share = Annotated[Number, Quantity("percent", low=0, high=100, decimals=1)]

@@ -8,11 +8,11 @@ import pytest
 from tests.support.folders import load_bloc
 
 import covenant_rules as cr
-from covenant_rules.compiled.bloc import fill
-from covenant_rules.formula.interval import Interval
-from covenant_rules.formula.tree import Constant, evaluate, substitute, symbols
-from covenant_rules.wording.linear_pieces import straight_pieces
-from covenant_rules.wording.methods import Method
+from covenant_rules._engine.compiled.bloc import fill
+from covenant_rules._engine.formula.interval import Interval
+from covenant_rules._engine.formula.tree import Constant, evaluate, substitute, symbols
+from covenant_rules._explain.rules.linear_pieces import straight_pieces
+from covenant_rules._explain.rules.methods import Method
 
 SPECS = Path(__file__).parents[2] / "specs"
 

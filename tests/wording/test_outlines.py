@@ -6,7 +6,7 @@ import pytest
 from tests.support.own_rules import declare, function_of
 
 import covenant_rules as cr
-from covenant_rules.wording.lists import nested
+from covenant_rules._explain.rules.lists import nested
 
 TITLES = {
     "due": "Số buổi theo quy định",

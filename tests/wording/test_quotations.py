@@ -6,7 +6,7 @@ import zipfile
 import pytest
 
 import covenant_rules as cr
-from covenant_rules.files.reports.form_layout import form_pages
+from covenant_rules._load.reports.form_layout import form_pages
 
 PARAGRAPH = "Các chỉ tiêu được chấm theo mức độ hoàn thành, trên số liệu do hội đồng thẩm định."
 

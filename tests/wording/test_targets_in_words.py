@@ -10,10 +10,10 @@ from tests.support.small_covenants import covenant, criterion
 
 import covenant_rules as cr
 from covenant_rules import model
-from covenant_rules.office.docx.covenant import write_covenant
-from covenant_rules.office.docx.report import write_report
-from covenant_rules.office.docx.year import Year
-from covenant_rules.output.wording.overview import Overview
+from covenant_rules._office.docx.covenant import write_covenant
+from covenant_rules._office.docx.report import write_report
+from covenant_rules._office.docx.year import Year
+from covenant_rules._office.narrative.overview import Overview
 from covenant_rules.plugin import Number, Quantity, Sector
 
 MEASURES = {"x": cr.Measure("Đàn bò", "number", low=0, high=1000, decimals=1)}

@@ -6,8 +6,8 @@ from fractions import Fraction
 from pathlib import Path
 
 import covenant_rules as cr
-from covenant_rules.files.loader import check
-from covenant_rules.rules.registry import Registry
+from covenant_rules._engine.rules.registry import Registry
+from covenant_rules._load.loader import check
 
 SHEET = """\
 covenant: khoi-xa

@@ -15,7 +15,7 @@ import covenant_rules as cr
 import docx
 import openpyxl
 import pytest
-from covenant_rules.cli import run
+from covenant_rules._office.cli import run
 from django.db import transaction
 from hypothesis import HealthCheck, given, settings
 from hypothesis import strategies as st

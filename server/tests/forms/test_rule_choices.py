@@ -1,6 +1,6 @@
 """The pages offer each choice that the library knows for the rule of a target."""
 
-from covenant_rules.rules.indicators import AGAINST, CHOICES
+from covenant_rules._engine.rules.indicators import AGAINST, CHOICES
 
 from covenant_rules_server.state.targets import RULE_CHOICES
 

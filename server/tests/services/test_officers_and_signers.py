@@ -3,7 +3,7 @@
 import re
 
 import pytest
-from covenant_rules.awards.officers import officers
+from covenant_rules._engine.awards.officers import officers
 
 from covenant_rules_server.models import Publication, Year
 from covenant_rules_server.state import results

@@ -4,7 +4,7 @@ from contextlib import contextmanager
 
 import covenant_rules as cr
 import pytest
-from covenant_rules.text.semantics import undoing
+from covenant_rules._common.semantics import undoing
 
 from covenant_rules_server.models import Figure, Publication, Sheet, Votes
 from covenant_rules_server.services.folders import take_folder

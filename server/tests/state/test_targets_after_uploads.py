@@ -5,7 +5,7 @@ from io import BytesIO
 
 import openpyxl
 import pytest
-from covenant_rules.cli import run
+from covenant_rules._office.cli import run
 
 from covenant_rules_server.services.editions import draft_of
 

@@ -157,7 +157,7 @@ def test_the_head_is_told_of_a_plugin_that_changed(database, monkeypatch):
     (courts,) = [plugin for plugin in cr.Registry.discover().plugins if plugin.sector == "courts"]
     committed = courts.outcome.committed
     stale = type(committed)({**committed.entries, "courts.resolution@1": "fp:of another formula"})
-    monkeypatch.setattr("covenant_rules.rules.loading._committed", lambda *_: stale)
+    monkeypatch.setattr("covenant_rules._engine.rules.loading._committed", lambda *_: stale)
     settings = {"target": 90, "below": "nothing"}
     criterion = cr.Criterion("rate", "Án", 10, rule="courts.resolution@1", with_=settings)
     covenant = cr.model.to_dict(cr.covenant_of("Thu", [criterion])) | {"covenant": "thu"}

@@ -4,8 +4,8 @@ import re
 
 import docx
 import pytest
-from covenant_rules.cli.app import call
-from covenant_rules.files.office import read_office
+from covenant_rules._load.office import read_office
+from covenant_rules._office.cli.app import call
 from docx.text.paragraph import Paragraph
 
 from ..conftest import ROOT

@@ -20,9 +20,9 @@ from tests.support.small_covenants import (
 )
 
 import covenant_rules as cr
-from covenant_rules.analysis.proofs import smtlib, solver
-from covenant_rules.formula.tree import Op
-from covenant_rules.testing.checks import may_move_either_way
+from covenant_rules._analysis.proofs import smtlib, solver
+from covenant_rules._engine.formula.tree import Op
+from covenant_rules._testing.checks import may_move_either_way
 
 FILES = {name: {**COUNT, "high": 100_000} for name in ("done", "due", "good")}
 

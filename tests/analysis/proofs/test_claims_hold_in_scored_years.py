@@ -12,11 +12,11 @@ from tests.properties.effort import examples
 from tests.support import small_covenants as small
 
 import covenant_rules as cr
-from covenant_rules.model.terms import ALWAYS
-from covenant_rules.scoring.evidence import evidence_of
-from covenant_rules.testing.years.reports import existed
-from covenant_rules.testing.years.strategy import draw_year, seeded_tape
-from covenant_rules.testing.years.year import report_row
+from covenant_rules._engine.model.terms import ALWAYS
+from covenant_rules._engine.scoring.evidence import evidence_of
+from covenant_rules._testing.years.reports import existed
+from covenant_rules._testing.years.strategy import draw_year, seeded_tape
+from covenant_rules._testing.years.year import report_row
 
 CONTRADICTIONS = ("W270", "W648", "W650", "W651")
 WEIGHTY = 100_000  # so many points that no drawn criterion hides what the comparison gives

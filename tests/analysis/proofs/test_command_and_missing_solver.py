@@ -11,7 +11,7 @@ import yaml
 from tests.analysis.proofs.covenants import GATED
 from tests.support.small_covenants import SHARE, banded, covenant, criterion, percentage
 
-from covenant_rules.cli import run
+from covenant_rules._office.cli import run
 from covenant_rules.testing import invariants
 
 ROOT = Path(__file__).parents[3]
@@ -79,7 +79,7 @@ DRAWS = """
 import sys
 from tests.analysis.proofs.covenants import GATED
 from covenant_rules.testing import invariants
-from covenant_rules.testing.covenants import laws
+from covenant_rules._testing.covenants import laws
 
 def note(trial):
     print(trial)
@@ -161,7 +161,7 @@ def test_loading_scoring_and_checking_never_import_the_solver(tmp_path):
     program = """
 import sys
 import covenant_rules as cr
-from covenant_rules.cli import run
+from covenant_rules._office.cli import run
 cr.evaluate(sys.argv[1], {"x": 5}).text()
 run(["check", sys.argv[1]])
 sys.exit("z3" in sys.modules)

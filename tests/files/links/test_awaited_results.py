@@ -3,7 +3,7 @@
 import pytest
 
 import covenant_rules as cr
-from covenant_rules.testing.years.year import report_row
+from covenant_rules._testing.years.year import report_row
 
 from .years import links_to, parts, titled, totals, warned, year
 

@@ -10,9 +10,9 @@ from attrs import evolve
 
 import covenant_rules as cr
 from covenant_rules import model
-from covenant_rules.cli import run
-from covenant_rules.office.covenant_xlsx.cell_syntax import cell_value, facts_from_lines, words_to_ids
-from covenant_rules.office.covenant_xlsx.links import COLUMNS
+from covenant_rules._load.workbook.cell_syntax import cell_value, facts_from_lines, words_to_ids
+from covenant_rules._load.workbook.links import COLUMNS
+from covenant_rules._office.cli import run
 
 from .years import award, write
 

@@ -10,7 +10,7 @@ from tests.support.percent_years import write_year
 
 import covenant_rules as cr
 from covenant_rules import model as m
-from covenant_rules.cli import run
+from covenant_rules._office.cli import run
 
 SPECS = Path(__file__).parents[3] / "specs"
 DAYS = "{from: 2026-03-01, to: 2026-04-29}"

@@ -6,15 +6,15 @@ import attrs
 import pytest
 
 import covenant_rules as cr
-from covenant_rules.cli import run
-from covenant_rules.cli.next_year_review import review_lines
-from covenant_rules.compiler.documents.in_memory import to_yaml_text
-from covenant_rules.model.covenant import Registration
-from covenant_rules.model.lifetimes import Lifetime, lifetime_of
-from covenant_rules.model.links import Source
-from covenant_rules.model.policy import Facts
+from covenant_rules._common.language import words
+from covenant_rules._compiler.documents.in_memory import to_yaml_text
+from covenant_rules._engine.model.covenant import Registration
+from covenant_rules._engine.model.lifetimes import Lifetime, lifetime_of
+from covenant_rules._engine.model.links import Source
+from covenant_rules._engine.model.policy import Facts
+from covenant_rules._office.cli import run
+from covenant_rules._office.cli.next_year_review import review_lines
 from covenant_rules.plugin import Citation, Sector
-from covenant_rules.text.language import words
 
 from .years import parts, titled, totals, warned
 

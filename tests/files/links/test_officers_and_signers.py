@@ -8,12 +8,12 @@ import pytest
 import yaml
 
 import covenant_rules as cr
-from covenant_rules.awards.officers import officers, without_term
-from covenant_rules.cli import run
-from covenant_rules.compiler.documents.in_memory import to_yaml_text
-from covenant_rules.files.next_office import without_signers
-from covenant_rules.files.office import read_office
-from covenant_rules.text.language import Text
+from covenant_rules._common.language import Text
+from covenant_rules._compiler.documents.in_memory import to_yaml_text
+from covenant_rules._engine.awards.officers import officers, without_term
+from covenant_rules._load.next_office import without_signers
+from covenant_rules._load.office import read_office
+from covenant_rules._office.cli import run
 
 from .years import parts
 

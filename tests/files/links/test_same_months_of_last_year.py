@@ -7,7 +7,7 @@ import openpyxl
 import pytest
 
 import covenant_rules as cr
-from covenant_rules.testing.worked_cases import COVENANT, points_of, row_of
+from covenant_rules._testing.worked_cases import COVENANT, points_of, row_of
 
 pytestmark = pytest.mark.slow
 OFFENCES = {"use": "police.fewer_offences", "with": {"target": 5}}

@@ -8,8 +8,8 @@ from hypothesis import given, settings
 from hypothesis import strategies as st
 
 import covenant_rules as cr
-from covenant_rules.files.links import own_results
-from covenant_rules.scoring import cards
+from covenant_rules._engine.scoring import cards
+from covenant_rules._load.links import own_results
 
 from .years import links_to, parts
 

@@ -8,7 +8,7 @@ from shutil import copytree
 import pytest
 
 import covenant_rules as cr
-from covenant_rules.cli import run
+from covenant_rules._office.cli import run
 
 pytestmark = pytest.mark.slow
 SPECS = Path(__file__).parents[3] / "specs"

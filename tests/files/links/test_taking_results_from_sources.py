@@ -6,7 +6,7 @@ from fractions import Fraction
 import pytest
 
 import covenant_rules as cr
-from covenant_rules.records import record as record_file
+from covenant_rules._records import record as record_file
 
 from .years import award, links_to, parts, state, write, year
 

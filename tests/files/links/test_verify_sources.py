@@ -7,9 +7,9 @@ import pytest
 from attrs import evolve
 
 import covenant_rules as cr
-from covenant_rules.cli import run
-from covenant_rules.records import record as record_file
-from covenant_rules.records.signing import new_keys
+from covenant_rules._office.cli import run
+from covenant_rules._records import record as record_file
+from covenant_rules._records.signing import new_keys
 
 from .years import links_to, parts, write, year
 

@@ -6,7 +6,7 @@ import pytest
 from attrs import evolve
 
 import covenant_rules as cr
-from covenant_rules.cli import run
+from covenant_rules._office.cli import run
 
 from .years import CLASSES, links_to, parts, write, year
 

@@ -4,7 +4,7 @@ from tests.support.refusals import told
 from tests.support.years import core
 
 import covenant_rules as cr
-from covenant_rules.compiler.documents.in_memory import to_yaml_text
+from covenant_rules._compiler.documents.in_memory import to_yaml_text
 
 UNLIMITED = {"at_most": "none"}
 CLASSES = [{"id": "good", "title": "Tốt", "points": ">= 50"}, {"id": "poor", "title": "Kém", "points": "< 50"}]

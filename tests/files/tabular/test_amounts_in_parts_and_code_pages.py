@@ -8,9 +8,9 @@ from hypothesis import strategies as st
 from tests.support.formatted_tables import COVENANT, MILLIONS
 
 import covenant_rules as cr
-from covenant_rules.files.tabular.values import parse_value
-from covenant_rules.formula.quantity import Quantity
-from covenant_rules.text.diagnostics import NumberError
+from covenant_rules._common.diagnostics import NumberError
+from covenant_rules._engine.formula.quantity import Quantity
+from covenant_rules._load.tabular.values import parse_value
 
 DONG = Quantity("money", decimals=0)
 MINUTES = Quantity("min", decimals=1)

@@ -8,7 +8,7 @@ from tests.support.cells import cells_of
 from tests.support.folders import CORE, HEAD, load_bloc
 
 import covenant_rules as cr
-from covenant_rules.text.diagnostics import ReportError, SpecError
+from covenant_rules._common.diagnostics import ReportError, SpecError
 
 
 def open_bloc():

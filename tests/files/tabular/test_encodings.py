@@ -7,8 +7,8 @@ from tests.support.office import as_csv
 
 import covenant_rules as cr
 from covenant_rules import model
-from covenant_rules.cli import run
-from covenant_rules.files.tabular.lost_letters import has_lost_letters
+from covenant_rules._load.tabular.lost_letters import has_lost_letters
+from covenant_rules._office.cli import run
 
 COVENANT = cr.covenant_of("Thi đua", [model.Criterion("a", "Tỷ lệ", 100, rule="core.percentage")])
 ROWS = [("unit", "a"), ("Xã Đông Sơn", 90), ("Vĩnh Thạnh", 70)]

@@ -7,7 +7,7 @@ import pytest
 from tests.files.tabular.clusters import FIGURES, GRADED, load
 
 import covenant_rules as cr
-from covenant_rules.text.unit_names import UnitNames
+from covenant_rules._common.unit_names import UnitNames
 
 UNITS = ["Xã An Bình", "Xã Thống Nhất"]
 AN_BINH = "u0"

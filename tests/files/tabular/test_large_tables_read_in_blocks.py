@@ -10,12 +10,12 @@ from attrs import evolve
 from tests.support.years import year_of
 
 import covenant_rules as cr
-from covenant_rules.compiler.documents.in_memory import Given
-from covenant_rules.files.reports import readers
-from covenant_rules.files.reports.builder import attach_reports
-from covenant_rules.files.tabular import csv_blocks, long_tables
-from covenant_rules.files.tabular.cells import Bundle
-from covenant_rules.text.diagnostics import in_file_order
+from covenant_rules._common.diagnostics import in_file_order
+from covenant_rules._compiler.documents.in_memory import Given
+from covenant_rules._load import report_files as readers
+from covenant_rules._load.reports.builder import attach_reports
+from covenant_rules._load.tabular import csv_blocks, long_tables
+from covenant_rules._load.tabular.cells import Bundle
 
 DECREE = Path("specs/nghi-dinh-335/2026/cong-chuc/covenant.yaml")
 UNITS = [

@@ -13,8 +13,8 @@ from tests.support.formatted_tables import Number, write_xls
 from tests.support.office import COVENANT, HALF_YEARS, REGISTRATIONS, TASKS, as_csv, as_xlsx, zipped
 
 import covenant_rules as cr
-from covenant_rules.cli import run
-from covenant_rules.files.tabular.formats import read_grids
+from covenant_rules._load.readers.formats import read_grids
+from covenant_rules._office.cli import run
 
 CASES = "Số vụ khiếu nại"
 TASK_HEADER = "Họ và tên;Kỳ;Công việc;Hệ số;Được giao;Hoàn thành;Sai sót;Trễ hạn\n"

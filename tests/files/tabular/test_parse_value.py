@@ -9,12 +9,12 @@ import pytest
 from hypothesis import given
 from hypothesis import strategies as st
 
-from covenant_rules.files.tabular.cells import plain_cell
-from covenant_rules.files.tabular.grid import CellNumber
-from covenant_rules.files.tabular.special_answers import row_holds
-from covenant_rules.files.tabular.values import _PLAIN_ANSWERS, parse_value, plain_number_parser, reading_problem
-from covenant_rules.formula.quantity import Quantity
-from covenant_rules.text.diagnostics import NumberError
+from covenant_rules._common.diagnostics import NumberError
+from covenant_rules._engine.formula.quantity import Quantity
+from covenant_rules._load.tabular.cells import plain_cell
+from covenant_rules._load.tabular.grid import CellNumber
+from covenant_rules._load.tabular.special_answers import row_holds
+from covenant_rules._load.tabular.values import _PLAIN_ANSWERS, parse_value, plain_number_parser, reading_problem
 
 COUNT = Quantity("count", 0, 5000)
 PERCENT = Quantity("percent", 0, 100, decimals=1)

@@ -17,9 +17,9 @@ from tests.support.folders import CORE, HEAD
 from tests.support.refusals import opened
 
 import covenant_rules as cr
-from covenant_rules.files.loader import load
-from covenant_rules.files.tabular.grid import to_python_scalar
-from covenant_rules.text.diagnostics import CovenantError
+from covenant_rules._common.diagnostics import CovenantError
+from covenant_rules._load.loader import load
+from covenant_rules._load.tabular.grid import to_python_scalar
 
 SHEET = """\
 measures:

@@ -8,7 +8,7 @@ import pytest
 
 import covenant_rules as cr
 from covenant_rules import model as m
-from covenant_rules.cli import run
+from covenant_rules._office.cli import run
 
 HEADER = ["Đơn vị", "Chỉ tiêu", "ĐVT", "Kết quả"]
 AN = "Xã An Lạc"

@@ -12,9 +12,9 @@ import pyarrow.parquet
 import pytest
 from tests.office.forms import person, sheet
 
-from covenant_rules.files.loader import inspect_files, load
-from covenant_rules.files.year_files import Files
-from covenant_rules.office.xlsx.form import form
+from covenant_rules._load.loader import inspect_files, load
+from covenant_rules._load.year_files import Files
+from covenant_rules._office.xlsx.form import form
 
 CSV = """\
 unit,stage,measure,value,note

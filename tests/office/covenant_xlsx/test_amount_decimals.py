@@ -10,8 +10,8 @@ from hypothesis import strategies as st
 from tests.support.office import as_xlsx
 
 import covenant_rules as cr
-from covenant_rules.cli import run
-from covenant_rules.files.tabular.values import parse_value
+from covenant_rules._load.tabular.values import parse_value
+from covenant_rules._office.cli import run
 
 SENTENCE = "Hỏi “Thu ({})”, càng cao càng tốt: đạt chỉ tiêu thì đủ điểm, không đạt thì tính theo tỷ lệ."
 TABLE = "STT,Tiêu chí,Điểm chuẩn\nI,Kinh tế,100\n1,Ngân sách,100\n1.1,Thu,60\n1.2,Tự chọn,40\n"

@@ -8,7 +8,7 @@ from tests.office.docx.provinces import prose
 from tests.office.forms import person
 
 import covenant_rules as cr
-from covenant_rules.cli import run
+from covenant_rules._office.cli import run
 
 DRIVE = Path(__file__).parents[3] / "specs/mau/cum-xa/dot-2026"
 pytestmark = pytest.mark.slow

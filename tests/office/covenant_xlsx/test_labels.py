@@ -5,9 +5,9 @@ import pytest
 from tests.support.office import COVENANT
 
 import covenant_rules as cr
-from covenant_rules.cli import run
-from covenant_rules.office.covenant_xlsx.cell_syntax import ids_to_words, words_to_ids
-from covenant_rules.text.language import words
+from covenant_rules._common.language import words
+from covenant_rules._load.workbook.cell_syntax import ids_to_words, words_to_ids
+from covenant_rules._office.cli import run
 
 
 @pytest.mark.parametrize(

@@ -11,15 +11,15 @@ import pytest
 from tests.docs.pages import DOCS, blocks
 from tests.office.forms import person
 
-from covenant_rules.cli import run
-from covenant_rules.compiler.structuring import IDENTIFIER
-from covenant_rules.files.loader import check, inspect_files
-from covenant_rules.files.year_files import Files
-from covenant_rules.formula.table import Band
-from covenant_rules.model.conditions import Marked, Measured, Not
-from covenant_rules.office.covenant_xlsx.cell_syntax import choice_words
-from covenant_rules.rules.registry import Registry
-from covenant_rules.text.language import words
+from covenant_rules._common.language import words
+from covenant_rules._compiler.structuring import IDENTIFIER
+from covenant_rules._engine.formula.table import Band
+from covenant_rules._engine.model.conditions import Marked, Measured, Not
+from covenant_rules._engine.rules.registry import Registry
+from covenant_rules._load.loader import check, inspect_files
+from covenant_rules._load.workbook.cell_syntax import choice_words
+from covenant_rules._load.year_files import Files
+from covenant_rules._office.cli import run
 
 CORE = Registry.of()
 SHEET = """

@@ -11,8 +11,8 @@ from tests.properties.edits.workbook import CRITERIA, GENERAL, MEASURES, REVIEW,
 from tests.support.refusals import load_as_read
 
 import covenant_rules as cr
-from covenant_rules.office.xlsx.covenant import bloc_workbook
-from covenant_rules.text.semantics import undoing
+from covenant_rules._common.semantics import undoing
+from covenant_rules._office.xlsx.covenant import bloc_workbook
 
 pytestmark = pytest.mark.bulk
 

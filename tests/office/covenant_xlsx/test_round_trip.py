@@ -12,12 +12,12 @@ from tests.properties.effort import examples
 from tests.support import strategies as some
 from tests.support.years import core
 
-from covenant_rules.compiler.documents.yaml_parser import parse_yaml
-from covenant_rules.files.loader import inspect_files
-from covenant_rules.files.year_files import Files
-from covenant_rules.model.values import python_values
-from covenant_rules.office.xlsx.covenant import bloc_workbook
-from covenant_rules.rules.registry import Registry
+from covenant_rules._compiler.documents.yaml_parser import parse_yaml
+from covenant_rules._engine.model.values import python_values
+from covenant_rules._engine.rules.registry import Registry
+from covenant_rules._load.loader import inspect_files
+from covenant_rules._load.year_files import Files
+from covenant_rules._office.xlsx.covenant import bloc_workbook
 
 ROOT = Path(__file__).parents[3]
 BLOCS = sorted(path.parent for path in (ROOT / "specs").rglob("covenant.yaml"))

@@ -5,7 +5,7 @@ from shutil import copyfile
 
 import pytest
 
-from covenant_rules.cli import run
+from covenant_rules._office.cli import run
 
 EXAMPLE = Path(__file__).parents[3] / "specs/tien-giang/moi-truong/mau"
 

@@ -18,11 +18,11 @@ from tests.properties.effort import examples
 from tests.properties.key_changes import REMOVED, all_changes, changed, paper
 
 import covenant_rules as cr
-from covenant_rules.model import awards, covenant, links, policy, terms
-from covenant_rules.office.docx.terms import agreed_terms
-from covenant_rules.office.docx.year import Year
-from covenant_rules.rules.registry import Registry
-from covenant_rules.testing.years.year import BlocYear
+from covenant_rules._engine.model import awards, covenant, links, policy, terms
+from covenant_rules._engine.rules.registry import Registry
+from covenant_rules._office.docx.terms import agreed_terms
+from covenant_rules._office.docx.year import Year
+from covenant_rules._testing.years.year import BlocYear
 
 SPECS = Path(__file__).parents[3] / "specs"
 DOCUMENTS = yaml.safe_load(Path(__file__).with_name("full_year.yaml").read_text(encoding="utf-8"))

@@ -9,10 +9,10 @@ from tests.output.reading import word_text
 
 import covenant_rules as cr
 from covenant_rules import model
-from covenant_rules.office.docx.account import write_account
-from covenant_rules.office.docx.covenant import write_covenant
-from covenant_rules.office.docx.report import write_report
-from covenant_rules.office.docx.year import Year
+from covenant_rules._office.docx.account import write_account
+from covenant_rules._office.docx.covenant import write_covenant
+from covenant_rules._office.docx.report import write_report
+from covenant_rules._office.docx.year import Year
 
 BLOC = Path(__file__).parents[3] / "specs/kien-giang/khoi-1/2017-illustration"
 

@@ -5,7 +5,7 @@ from tests.office.docx.provinces import bloc, prose, summary
 
 import covenant_rules as cr
 from covenant_rules import model
-from covenant_rules.cli import run
+from covenant_rules._office.cli import run
 
 pytestmark = pytest.mark.slow
 UNITS = {"An": {"income": 62}, "Binh": {"income": 40}}

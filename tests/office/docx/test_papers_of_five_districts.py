@@ -15,8 +15,8 @@ from tests.output.reading import word_tables, word_text
 from tests.support.years import load_without_lints, year_of
 
 import covenant_rules as cr
-from covenant_rules.output.terminal.standings import StandingsTable
-from covenant_rules.output.wording.tables import standings_by_bloc
+from covenant_rules._explain.results.tables import standings_by_bloc
+from covenant_rules._office.terminal.standings import StandingsTable
 
 pytestmark = pytest.mark.bulk
 districts = cache(five_districts.districts)

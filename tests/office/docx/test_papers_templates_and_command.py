@@ -15,7 +15,7 @@ from benchmarks.sizes import write_officials
 from tests.output.reading import word_tables, word_text, worksheets
 
 import covenant_rules as cr
-from covenant_rules.cli import run
+from covenant_rules._office.cli import run
 
 pytestmark = pytest.mark.slow
 SPECS = Path(__file__).parents[3] / "specs"

@@ -14,8 +14,8 @@ from tests.office.docx.provinces import RATE, bloc, indicator, prose, report, su
 
 import covenant_rules as cr
 from covenant_rules import model
-from covenant_rules.cli import run
-from covenant_rules.text.stages import deciding_stage, stages_in_order
+from covenant_rules._common.stages import deciding_stage, stages_in_order
+from covenant_rules._office.cli import run
 
 pytestmark = pytest.mark.bulk
 EXAMPLE = "specs/kien-giang/tinh/2018-tong-hop"
@@ -187,7 +187,7 @@ def test_a_result_names_its_blocs_unless_it_is_of_all():
 
 
 def test_the_annex_names_blocs_once_above_their_rows(monkeypatch):
-    monkeypatch.setattr("covenant_rules.office.docx.summary._words_for_results", lambda *_, **__: 0)
+    monkeypatch.setattr("covenant_rules._office.docx.summary._words_for_results", lambda *_, **__: 0)
     blocs = [*unlike_blocs(), bloc("east", {"Ha": {}}, titles={"jobs": "Trees"})]
     *_, common, single = docx.Document(BytesIO(cr.papers(blocs, language="en")["tong-hop.docx"])).tables
 

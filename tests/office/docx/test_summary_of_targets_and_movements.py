@@ -10,7 +10,7 @@ from tests.output.reading import word_tables
 
 import covenant_rules as cr
 from covenant_rules import model
-from covenant_rules.cli import run
+from covenant_rules._office.cli import run
 
 pytestmark = pytest.mark.slow
 SUMMARY = "tong-hop.docx"

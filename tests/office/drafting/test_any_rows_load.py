@@ -8,12 +8,12 @@ from hypothesis import given, settings
 from hypothesis import strategies as st
 from tests.office.drafting.tables import as_docx
 
-from covenant_rules.files.loader import check, inspect_files
-from covenant_rules.files.year_files import Files
-from covenant_rules.office.drafting import draft
-from covenant_rules.office.xlsx.covenant import bloc_workbook
-from covenant_rules.rules.registry import Registry
-from covenant_rules.text.diagnostics import ReportError
+from covenant_rules._common.diagnostics import ReportError
+from covenant_rules._engine.rules.registry import Registry
+from covenant_rules._load.loader import check, inspect_files
+from covenant_rules._load.year_files import Files
+from covenant_rules._office.drafting import draft
+from covenant_rules._office.xlsx.covenant import bloc_workbook
 
 NUMBERS = ["", "I", "II", "A", "B", "1", "2", "1.1", "a", "đ", "a.1.1", "-", "Tổng cộng", "PHẦN I. X"]
 WORDS = [

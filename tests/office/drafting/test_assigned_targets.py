@@ -14,8 +14,8 @@ from tests.office.rule_text.drawn_rules import CORE
 from tests.office.rule_text.targets import points
 
 import covenant_rules as cr
-from covenant_rules.office.rule_review.fingerprints import fingerprint
-from covenant_rules.office.rule_text.reading import reading_of
+from covenant_rules._load.rule_review.fingerprints import fingerprint
+from covenant_rules._load.rule_text.reading import reading_of
 
 ASSIGNED = "Đạt chỉ tiêu được giao: đủ điểm; không đạt thì tính theo tỷ lệ"
 IN_PROPORTION = "đạt chỉ tiêu thì đủ điểm, không đạt thì tính theo tỷ lệ"

@@ -13,7 +13,7 @@ import pytest
 from tests.office.drafting.tables import as_csv, as_docx, rows_of
 
 import covenant_rules as cr
-from covenant_rules.office.xlsx.covenant import bloc_workbook
+from covenant_rules._office.xlsx.covenant import bloc_workbook
 
 HEAD = "TT|Nội dung|Điểm chuẩn|Tự chấm|Tài liệu kiểm chứng\n"
 UNITS = [{"unit": "xa-a", "title": "Xã A"}]

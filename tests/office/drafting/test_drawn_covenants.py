@@ -12,8 +12,8 @@ from hypothesis import strategies as st
 from tests.office.drafting.tables import as_csv, as_docx, as_xlsx
 
 import covenant_rules as cr
-from covenant_rules.office.drafting.definition import Role
-from covenant_rules.office.drafting.draft import import_table
+from covenant_rules._office.drafting.definition import Role
+from covenant_rules._office.drafting.draft import import_table
 
 TOPICS = (
     "Thu ngân sách",

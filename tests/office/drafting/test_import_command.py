@@ -15,16 +15,16 @@ from tests.office.drafting import tables
 from tests.office.forms import person
 from tests.support.shared import shared_file
 
-from covenant_rules.cli import run
-from covenant_rules.compiled.covenant import Effect
-from covenant_rules.files.loader import load
-from covenant_rules.formula.quantity import Unit
-from covenant_rules.office.drafting.draft import import_table
-from covenant_rules.office.drafting.items import Item
-from covenant_rules.office.drafting.outline import outline_by_numbers
-from covenant_rules.office.drafting.words import PATTERNS
-from covenant_rules.office.scoring_tables.numbering import split_label
-from covenant_rules.scoring.score import score
+from covenant_rules._engine.compiled.covenant import Effect
+from covenant_rules._engine.formula.quantity import Unit
+from covenant_rules._engine.scoring.score import score
+from covenant_rules._load.loader import load
+from covenant_rules._load.scoring_tables.numbering import split_label
+from covenant_rules._load.scoring_tables.words import PATTERNS
+from covenant_rules._office.cli import run
+from covenant_rules._office.drafting.draft import import_table
+from covenant_rules._office.drafting.items import Item
+from covenant_rules._office.drafting.outline import outline_by_numbers
 
 REAL = "tables/tien-giang-bang-diem.docx"  # github.com/synd276/chitieuthidua
 UNIT = "don-vi-1"

@@ -13,8 +13,8 @@ from tests.office.rule_review.review_worksheet import Workbook
 from tests.office.rule_text.drawn_rules import CORE
 
 import covenant_rules as cr
-from covenant_rules.cli import run
-from covenant_rules.office.rule_text.typed import scored_criteria
+from covenant_rules._load.rule_text.typed import scored_criteria
+from covenant_rules._office.cli import run
 
 WORDS = "Hoàn thành chỉ tiêu được giao thì được điểm tối đa; chưa hoàn thành thì tính theo tỷ lệ"
 WITH_EXCEPTION = f"{WORDS}. Riêng xã bị thiên tai thì Hội đồng xem xét cho một nửa số điểm."

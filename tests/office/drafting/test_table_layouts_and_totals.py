@@ -9,9 +9,9 @@ from tests.office.drafting.tables import as_csv, as_docx, as_xlsx, rows_of
 from tests.support.shared import shared_file
 
 import covenant_rules as cr
-from covenant_rules.cli import run
-from covenant_rules.office.drafting.definition import Role
-from covenant_rules.office.drafting.draft import import_table
+from covenant_rules._office.cli import run
+from covenant_rules._office.drafting.definition import Role
+from covenant_rules._office.drafting.draft import import_table
 
 HEAD = "TT|Nội dung|Điểm chuẩn / "
 PLAIN = "I|Kinh tế|60 / 1|Thu thuế|40 / 2|Giải ngân|20 / II|Xã hội|40 / 1|Y tế|30 / 2|Giáo dục|10"
@@ -249,7 +249,7 @@ def test_too_many_rules_are_refused_at_the_table():
 
 
 def test_too_many_cells_are_named_as_cells(monkeypatch):
-    monkeypatch.setattr("covenant_rules.office.drafting.draft.MAX_CELLS", 20)
+    monkeypatch.setattr("covenant_rules._office.drafting.draft.MAX_CELLS", 20)
     with pytest.raises(cr.CovenantError, match=r"(?s)E116.*more than 20 cells.*copy only the scoring table"):
         import_table(as_csv(table(HEAD + PLAIN)))
 

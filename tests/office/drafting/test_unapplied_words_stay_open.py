@@ -15,11 +15,11 @@ from tests.support.refusals import load_as_read
 from tests.support.shared import shared_file
 
 import covenant_rules as cr
-from covenant_rules.compiled.titles import content_number
-from covenant_rules.office.drafting.words import number
-from covenant_rules.office.rule_text.typed import scored_criteria
-from covenant_rules.office.xlsx.covenant import bloc_workbook
-from covenant_rules.office.xlsx.form import form
+from covenant_rules._engine.compiled.titles import content_number
+from covenant_rules._load.rule_text.typed import scored_criteria
+from covenant_rules._load.scoring_tables.words import number
+from covenant_rules._office.xlsx.covenant import bloc_workbook
+from covenant_rules._office.xlsx.form import form
 
 HEAD = "TT|Nội dung|Điểm chuẩn|Cách chấm\n"
 PLAIN = "1|Đoàn kết|20|\n2|Báo cáo|10|\n"

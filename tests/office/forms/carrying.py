@@ -3,7 +3,7 @@
 from tests.office.forms import person
 
 import covenant_rules as cr
-from covenant_rules.cli import run
+from covenant_rules._office.cli import run
 
 
 def fill(folder, answers):

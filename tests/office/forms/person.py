@@ -12,12 +12,12 @@ from openpyxl.cell import Cell
 from openpyxl.workbook import Workbook
 from openpyxl.worksheet.worksheet import Worksheet
 
-from covenant_rules.files.loader import Loaded, inspect_files
-from covenant_rules.files.year_files import Files
-from covenant_rules.formula.quantity import Quantity, Unit
-from covenant_rules.rules.registry import Registry
-from covenant_rules.text.diagnostics import Diagnostic
-from covenant_rules.text.language import exact_text
+from covenant_rules._common.diagnostics import Diagnostic
+from covenant_rules._common.language import exact_text
+from covenant_rules._engine.formula.quantity import Quantity, Unit
+from covenant_rules._engine.rules.registry import Registry
+from covenant_rules._load.loader import Loaded, inspect_files
+from covenant_rules._load.year_files import Files
 
 VALUE, EVIDENCE, SELF_SCORE, NOTE = 6, 7, 8, 9  # columns F to I
 UNIT, KEY = 10, 11  # the hidden columns J and K

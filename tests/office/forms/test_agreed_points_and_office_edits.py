@@ -8,11 +8,11 @@ from tests.support.office import COVENANT, HALF_YEARS, REGISTRATIONS, TASKS
 from tests.support.slots import covenant_with, slot
 
 import covenant_rules as cr
-from covenant_rules.cli import run
-from covenant_rules.files.loader import inspect_files
-from covenant_rules.files.year_files import Files
-from covenant_rules.office.xlsx.form import form
-from covenant_rules.text.language import word
+from covenant_rules._common.language import word
+from covenant_rules._load.loader import inspect_files
+from covenant_rules._load.year_files import Files
+from covenant_rules._office.cli import run
+from covenant_rules._office.xlsx.form import form
 
 
 def load(covenant=COVENANT, book=None):

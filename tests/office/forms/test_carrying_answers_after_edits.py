@@ -9,7 +9,7 @@ from tests.office.forms.carrying import carried, fill
 from tests.support.office import COVENANT, HALF_YEARS
 
 import covenant_rules as cr
-from covenant_rules.cli import run
+from covenant_rules._office.cli import run
 
 pytestmark = pytest.mark.slow
 

@@ -13,10 +13,10 @@ from pathlib import Path
 import pytest
 from tests.office.forms import person, sheet
 
-from covenant_rules.files.loader import inspect_files
-from covenant_rules.files.year_files import Files
-from covenant_rules.office.xlsx.form import form
-from covenant_rules.text.diagnostics import catalogue
+from covenant_rules._common.diagnostics import catalogue
+from covenant_rules._load.loader import inspect_files
+from covenant_rules._load.year_files import Files
+from covenant_rules._office.xlsx.form import form
 
 from .person import EVIDENCE, KEY, NOTE, PASSPORT, VALUE, cell
 

@@ -10,10 +10,10 @@ from tests.office.forms import person, sheet
 from tests.support.small_covenants import SHARE, covenant, criterion, percentage
 
 import covenant_rules as cr
-from covenant_rules.cli import run
-from covenant_rules.files.loader import inspect_files
-from covenant_rules.files.year_files import Files
-from covenant_rules.rules.registry import Registry
+from covenant_rules._engine.rules.registry import Registry
+from covenant_rules._load.loader import inspect_files
+from covenant_rules._load.year_files import Files
+from covenant_rules._office.cli import run
 
 
 @pytest.fixture

@@ -7,7 +7,7 @@ from tests.office.forms import person
 
 import covenant_rules as cr
 from covenant_rules import model as m
-from covenant_rules.office.xlsx.form import form as blank_form
+from covenant_rules._office.xlsx.form import form as blank_form
 
 POSTS = {"clerk": ["work"], "leader": ["team"]}
 HALVES = [m.Period("h1", "H1"), m.Period("h2", "H2")]

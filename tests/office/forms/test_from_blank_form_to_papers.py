@@ -14,10 +14,10 @@ import docx
 import pytest
 from tests.office.forms import person, sheet
 
-from covenant_rules.cli import run
-from covenant_rules.files.loader import inspect_files
-from covenant_rules.files.year_files import Files
-from covenant_rules.rules.registry import Registry
+from covenant_rules._engine.rules.registry import Registry
+from covenant_rules._load.loader import inspect_files
+from covenant_rules._load.year_files import Files
+from covenant_rules._office.cli import run
 
 BLOC = Path(__file__).parents[3] / "specs" / "kien-giang" / "khoi-1" / "2017-illustration"
 

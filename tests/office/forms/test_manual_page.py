@@ -6,8 +6,8 @@ import pytest
 from tests.docs.pages import DOCS, ROOT, Reader, blocks, type_in
 
 import covenant_rules as cr
-from covenant_rules.cli import run
-from covenant_rules.text.language import words
+from covenant_rules._common.language import words
+from covenant_rules._office.cli import run
 
 
 @pytest.mark.slow

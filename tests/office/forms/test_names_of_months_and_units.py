@@ -10,7 +10,7 @@ from openpyxl import Workbook
 from tests.office.rule_text.targets import imported
 
 import covenant_rules as cr
-from covenant_rules.rules.registry import Registry
+from covenant_rules._engine.rules.registry import Registry
 
 TITLES = {"school": "Trường THPT An Bình", "commune": "Xã An Bình", "office": "Sở Khoa học và Công nghệ"}
 

@@ -15,12 +15,12 @@ from tests.support import strategies as some
 from tests.support.cells import cells_of
 
 import covenant_rules as cr
-from covenant_rules.compiled.bloc import Bloc, Report
-from covenant_rules.files.reports.builder import attach_reports
-from covenant_rules.files.reports.readers import read_reports
-from covenant_rules.office.xlsx.form import form
-from covenant_rules.output.data.reports_csv import reports_csv
-from covenant_rules.text.language import decimal_places, normalise
+from covenant_rules._common.language import decimal_places, normalise
+from covenant_rules._engine.compiled.bloc import Bloc, Report
+from covenant_rules._load.report_files import read_reports
+from covenant_rules._load.reports.builder import attach_reports
+from covenant_rules._load.reports_csv import reports_csv
+from covenant_rules._office.xlsx.form import form
 
 SOME = settings(max_examples=30, deadline=None)
 # What the values say of each other is judged after reading, and by the same code as for CSV.

@@ -7,10 +7,10 @@ from attrs import evolve
 from tests.office.forms import person, sheet
 
 import covenant_rules as cr
-from covenant_rules.files.loader import inspect_files
-from covenant_rules.files.year_files import Files
-from covenant_rules.office.xlsx.form import form
-from covenant_rules.output.data.reports_csv import reports_csv
+from covenant_rules._load.loader import inspect_files
+from covenant_rules._load.reports_csv import reports_csv
+from covenant_rules._load.year_files import Files
+from covenant_rules._office.xlsx.form import form
 
 # 95 % on time meets the target of 95: 10 points; 4 late reports take 2: the evidence of 1.1 gives 8.
 KNOWN = {"ho_so": 95, "bao_cao_tre": 4, "ke_hoach": "Có", "xep_loai": "kha"}

@@ -6,8 +6,8 @@ import pytest
 from tests.support.deciding import HALVES, award, covenant, policy, share
 
 import covenant_rules as cr
-from covenant_rules.cli import run
-from covenant_rules.compiler.documents.in_memory import to_yaml_text
+from covenant_rules._compiler.documents.in_memory import to_yaml_text
+from covenant_rules._office.cli import run
 
 COUNT = {"unit": "count", "low": 0, "high": 100}
 UNITS = {"covenant": "k", "units": [{"unit": "an", "title": "An"}, {"unit": "binh", "title": "Binh"}]}

@@ -32,7 +32,7 @@ from tests.support.formatted_tables import (
 )
 
 import covenant_rules as cr
-from covenant_rules.files.tabular.formats import read_grids
+from covenant_rules._load.readers.formats import read_grids
 
 IN_MILLIONS = {"": 1, "nghìn": Fraction(1, 1000), "triệu": 1, "tỷ": 1000, "tỷ đồng": 1000}
 MINUTES = "title: Thời gian, unit: min, low: 0, high: 99999, decimals: 1"

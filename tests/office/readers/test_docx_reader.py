@@ -5,8 +5,8 @@ from __future__ import annotations
 import pytest
 from tests.support.word import cell, document, run, table
 
-from covenant_rules.office.readers.docx_reader import read_document
-from covenant_rules.text.diagnostics import ReportError
+from covenant_rules._common.diagnostics import ReportError
+from covenant_rules._load.readers.docx_reader import read_document
 
 STYLES = (
     '<style styleId="a"><basedOn val="b"/></style><style styleId="b"><basedOn val="a"/><rPr><strike/></rPr></style>'

@@ -10,7 +10,7 @@ import tempfile
 import pytest
 
 import covenant_rules as cr
-from covenant_rules.office.readers import old_word
+from covenant_rules._load.readers import old_word
 
 
 @pytest.mark.bulk

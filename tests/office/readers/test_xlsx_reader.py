@@ -9,14 +9,14 @@ from openpyxl.utils import get_column_letter
 from tests.support.imports import loaded_by
 
 import covenant_rules as cr
-from covenant_rules.files.reports.readers import _has_mark_of_form
-from covenant_rules.files.tabular.grid import Grid
-from covenant_rules.office.forms.filled_forms import COLUMN_NAME_PREFIX, MAX_ROWS_ABOVE, PASSPORT_TITLE
-from covenant_rules.office.readers import ooxml
-from covenant_rules.office.readers.format_codes import parse_format
-from covenant_rules.office.readers.ooxml import read_package
-from covenant_rules.office.readers.xlsx_reader import Workbook, _area, _column_number
-from covenant_rules.office.readers.xlsx_styles import Styles
+from covenant_rules._load.forms.filled_forms import COLUMN_NAME_PREFIX, MAX_ROWS_ABOVE, PASSPORT_TITLE
+from covenant_rules._load.readers import ooxml
+from covenant_rules._load.readers.format_codes import parse_format
+from covenant_rules._load.readers.ooxml import read_package
+from covenant_rules._load.readers.xlsx_reader import Workbook, _area, _column_number
+from covenant_rules._load.readers.xlsx_styles import Styles
+from covenant_rules._load.report_files import _has_mark_of_form
+from covenant_rules._load.tabular.grid import Grid
 
 
 def test_columns_have_the_numbers_that_openpyxl_gives_them():
@@ -52,7 +52,7 @@ def test_a_workbook_without_dates_is_read_without_openpyxl(tmp_path):
     book.active.merge_cells("A1:B1")
     book.save(tmp_path / "in.xlsx")
 
-    importing = "from covenant_rules.office.readers.xlsx_reader import read_workbook"
+    importing = "from covenant_rules._load.readers.xlsx_reader import read_workbook"
     loaded = loaded_by(f"{importing}; read_workbook(open({str(tmp_path / 'in.xlsx')!r}, 'rb').read(), 'in.xlsx')")
 
     assert "openpyxl" not in loaded

@@ -7,7 +7,7 @@ from zipfile import ZIP_DEFLATED, ZipFile
 import pytest
 
 from covenant_rules import ReportError
-from covenant_rules.office.readers.ooxml import read_package
+from covenant_rules._load.readers.ooxml import read_package
 
 pytestmark = pytest.mark.slow
 

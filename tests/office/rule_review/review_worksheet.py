@@ -9,9 +9,9 @@ from tests.office.rule_text.drawn_rules import CORE
 from tests.support.refusals import load_as_read
 
 import covenant_rules as cr
-from covenant_rules.compiler.documents.yaml_parser import parse_yaml
-from covenant_rules.model.values import python_values
-from covenant_rules.office.xlsx.covenant import bloc_workbook
+from covenant_rules._compiler.documents.yaml_parser import parse_yaml
+from covenant_rules._engine.model.values import python_values
+from covenant_rules._office.xlsx.covenant import bloc_workbook
 
 
 @dataclass

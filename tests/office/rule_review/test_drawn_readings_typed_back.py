@@ -12,12 +12,12 @@ from tests.office.rule_text.targets import points
 from tests.office.rule_text.worded import imported
 
 import covenant_rules as cr
-from covenant_rules.office.rule_review.alone import scorer_of
-from covenant_rules.office.rule_review.examples import examples_of
-from covenant_rules.office.rule_text.reading import reading_of
-from covenant_rules.office.rule_text.reading_forms import quotable_title
-from covenant_rules.office.xlsx.covenant import bloc_workbook
-from covenant_rules.text.language import say
+from covenant_rules._common.language import say
+from covenant_rules._load.rule_review.alone import scorer_of
+from covenant_rules._load.rule_review.examples import examples_of
+from covenant_rules._load.rule_text.reading import reading_of
+from covenant_rules._load.rule_text.reading_forms import quotable_title
+from covenant_rules._office.xlsx.covenant import bloc_workbook
 
 pytestmark = pytest.mark.slow
 

@@ -14,10 +14,10 @@ from tests.office.rule_text.drawn_rules import CORE, around, only_criterion
 from tests.office.rule_text.worded import imported, totals
 
 import covenant_rules as cr
-from covenant_rules.cli import run
-from covenant_rules.office.rule_review.fingerprints import fingerprint
-from covenant_rules.office.rule_text.reading import reading_of
-from covenant_rules.office.xlsx.form import form
+from covenant_rules._load.rule_review.fingerprints import fingerprint
+from covenant_rules._load.rule_text.reading import reading_of
+from covenant_rules._office.cli import run
+from covenant_rules._office.xlsx.form import form
 
 LATE = ("Báo cáo", "10", "Mỗi báo cáo chậm trừ 2 điểm, không quá 6 điểm")
 BANDS = ("Hồ sơ", "5", "Từ 98% trở lên: 5 điểm; từ 95% đến dưới 98%: 3 điểm; dưới 95%: 0 điểm")

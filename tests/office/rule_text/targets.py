@@ -6,7 +6,7 @@ from tests.office.drafting.tables import as_csv, rows_of
 from tests.office.rule_text.drawn_rules import CORE
 
 import covenant_rules as cr
-from covenant_rules.office.drafting.draft import import_table
+from covenant_rules._office.drafting.draft import import_table
 
 
 def points(covenant, results, target=None):

@@ -18,7 +18,7 @@ from tests.office.drafting.tables import as_csv
 from tests.office.rule_text.worded import PLACES, imported, is_listed, totals
 
 import covenant_rules as cr
-from covenant_rules.text.language import fold_for_search
+from covenant_rules._common.language import fold_for_search
 
 EXAMPLES = 2_000 if os.environ.get("COVENANT_RULES_THOROUGH") else 80
 GIVES = ("{}: {} điểm", "{} được {} điểm", "{} thì điểm đánh giá là {}", "{}: {}đ", "{} ({} điểm)", "{}: chấm {} điểm")

@@ -9,7 +9,7 @@ from tests.office.drafting.tables import as_csv, rows_of
 from tests.office.rule_text.worded import PLACES, imported, is_listed, totals
 
 import covenant_rules as cr
-from covenant_rules.office.rule_text.writer import Writer
+from covenant_rules._load.rule_text.writer import Writer
 
 # Each wording of a criterion of 10 points, with answers and what they give.
 READ = {

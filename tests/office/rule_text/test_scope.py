@@ -11,10 +11,10 @@ from tests.office.rule_text.drawn_rules import CORE
 from tests.office.rule_text.worded import imported, is_listed, totals
 
 import covenant_rules as cr
-from covenant_rules.office.covenant_xlsx.review import SENTENCES_WHOLE
-from covenant_rules.office.rule_review.fingerprints import fingerprint
-from covenant_rules.office.rule_text.typed import replace_rule, scored_criteria
-from covenant_rules.office.xlsx import review
+from covenant_rules._load.rule_review.fingerprints import fingerprint
+from covenant_rules._load.rule_text.typed import replace_rule, scored_criteria
+from covenant_rules._load.workbook.review import SENTENCES_WHOLE
+from covenant_rules._office.xlsx import review
 
 STANDARD = 30
 CAUSES = ("vắng họp", "đi muộn", "nộp sai mẫu")

@@ -11,8 +11,8 @@ from tests.support.slots import in_points
 from tests.upgrade.corrected_years import covenant
 
 import covenant_rules as cr
-from covenant_rules.office.rule_text.typed import scored_criteria
-from covenant_rules.office.xlsx.covenant import bloc_workbook
+from covenant_rules._load.rule_text.typed import scored_criteria
+from covenant_rules._office.xlsx.covenant import bloc_workbook
 
 pytestmark = pytest.mark.slow
 WORDS = "Đạt chỉ tiêu được giao: đủ điểm; không đạt thì tính theo tỷ lệ."

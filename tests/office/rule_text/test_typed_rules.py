@@ -8,7 +8,7 @@ from tests.office.drafting.tables import as_csv, rows_of
 from tests.office.rule_text.worded import imported, totals
 
 import covenant_rules as cr
-from covenant_rules.cli import run
+from covenant_rules._office.cli import run
 
 BANDS = "Từ 90% trở lên: 10 điểm\nDưới 90%: 4 điểm"
 TABLE = "TT|Nội dung|Điểm|Cách chấm\n1|Hồ sơ|10|Tốt: 9-10 điểm\n2|Họp|5|Mỗi lần vắng trừ 1 điểm"

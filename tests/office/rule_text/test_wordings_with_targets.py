@@ -9,7 +9,7 @@ from tests.office.drafting.tables import as_csv, rows_of
 from tests.office.rule_text.targets import imported
 
 import covenant_rules as cr
-from covenant_rules.rules.registry import Registry
+from covenant_rules._engine.rules.registry import Registry
 
 REGISTERED = "Đạt chỉ tiêu đăng ký: 20 điểm. Vượt mỗi 1% cộng 0,5 điểm, tối đa 2 điểm. Thấp hơn mỗi 1% trừ 1 điểm"
 PLAN = "Đạt 100% kế hoạch được 20 điểm; cứ giảm 1% trừ 3 điểm"

@@ -8,7 +8,7 @@ from fractions import Fraction
 from tests.office.drafting.tables import as_csv
 
 import covenant_rules as cr
-from covenant_rules.office.drafting.draft import Draft
+from covenant_rules._office.drafting.draft import Draft
 
 TITLE = "Giải quyết hồ sơ"
 PLACES = ("method", "under the title", "sub-rows", "notes")

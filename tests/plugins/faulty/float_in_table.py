@@ -3,7 +3,7 @@
 from fractions import Fraction
 from typing import Annotated
 
-from covenant_rules.formula.table import Band, Row
+from covenant_rules._engine.formula.table import Band, Row
 from covenant_rules.plugin import Number, Points, Quantity, Sector, Table, bands, hookimpl
 
 sector = Sector("float_in_table", vi="Thử lỗi", en="Faulty", api=1)

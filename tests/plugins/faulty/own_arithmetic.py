@@ -2,8 +2,8 @@
 
 from typing import Annotated
 
-from covenant_rules.columns.exact import program
-from covenant_rules.columns.exact.program import Code
+from covenant_rules._frames.exact import program
+from covenant_rules._frames.exact.program import Code
 from covenant_rules.plugin import Number, Points, Quantity, Sector, clamp, hookimpl
 
 sector = Sector("own_arithmetic", vi="Thử lỗi", en="Faulty", api=1)

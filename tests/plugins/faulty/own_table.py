@@ -4,7 +4,7 @@ from collections.abc import Sequence
 from fractions import Fraction
 from typing import Annotated
 
-from covenant_rules.formula.table import Band, Row
+from covenant_rules._engine.formula.table import Band, Row
 from covenant_rules.plugin import Number, Points, Quantity, Sector, Table, bands, hookimpl
 
 sector = Sector("own_table", vi="Thử lỗi", en="Faulty", api=1)

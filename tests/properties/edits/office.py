@@ -15,9 +15,9 @@ from tests.properties.edits.reports import fill_forms, fill_table, measure_of
 from tests.properties.edits.workbook import Workbook, WronglyRefusedError
 
 import covenant_rules as cr
-from covenant_rules.formula.tree import Symbol
-from covenant_rules.output.wording.overview import Overview
-from covenant_rules.rules.registry import ALLOWED_PLUGINS_VARIABLE
+from covenant_rules._engine.formula.tree import Symbol
+from covenant_rules._engine.rules.registry import ALLOWED_PLUGINS_VARIABLE
+from covenant_rules._office.narrative.overview import Overview
 
 EQUAL = "equal"
 TOLD = "told"

@@ -8,7 +8,7 @@ from io import StringIO
 import openpyxl
 from tests.properties.edits.model import ASSIGNED, COMMENDATION, DEDUCTION, FLAG, JUDGED, PERCENT, SLOT
 
-from covenant_rules.cli import run
+from covenant_rules._office.cli import run
 
 # Each worksheet is known by a hidden key that only it has.
 CRITERIA = "kind"

@@ -1,0 +1,277 @@
+"""Finds where a formula gives its best points for one figure: at an end of its values, or in the middle.
+
+A *curve* holds the points at rising values of one figure. The other symbols meanwhile keep fixed values, called a
+*background*. A *dip* is a stretch where a better value earns less. It hides the figure's direction from `directions`,
+but leaves its best end in place. A *margin* is the difference of two compared values, and so is 0 at a threshold.
+
+Values are only tried here, and so nothing is proved: the result decides which question the solver is asked.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Iterator, Mapping, Sequence
+from enum import Enum, auto
+from fractions import Fraction
+from functools import lru_cache
+from itertools import pairwise, product
+from math import prod
+from random import Random
+
+from covenant_rules._analysis.proofs.space import ROUND_NUMBERS
+from covenant_rules._engine.compiled.switches import split_variable_name
+from covenant_rules._engine.formula import tree
+from covenant_rules._engine.formula.table import Table
+from covenant_rules._engine.formula.tree import (
+    COMPARING,
+    Apply,
+    Calculation,
+    Constant,
+    Node,
+    Symbol,
+)
+
+MOST_COMBINATIONS = 64
+MOST_REFINEMENTS = 6
+LONGEST_LEAP = 10  # times its own size, from one value that was tried to the next
+
+
+class Best(Enum):
+    """The values of a figure that earn the most."""
+
+    HIGHEST = auto()
+    LOWEST = auto()
+    MIDDLE = auto()
+    BOTH_ENDS = auto()
+    VARYING = auto()  # one end or the other, as the other figures decide
+    CONTEXT = auto()  # either end, if the other figures are good enough
+    SETS_BAR = auto()  # one end, but it only decides what another figure must reach
+
+
+@lru_cache(maxsize=1024)
+def best_values(formula: Node, figure: Symbol, *, is_first: bool) -> Best:
+    """Return which values of *figure* make *formula* greatest: the highest, the lowest, both, or those in the middle.
+
+    Where the best end depends on the other figures, it is `VARYING`. Two further answers say that it is no result.
+    It is `CONTEXT` if good results earn the most at either end of it, as they do whatever the baseline was.
+    It is `SETS_BAR` if it only changes what a result must reach, as a heavy workload that eases a target does.
+
+    The figure is run through its values many times, each time with other fixed values for the remaining symbols.
+    *is_first* says whether the figure is the first that the rule takes, which is usually its result.
+    """
+    curve = _Curve(formula, figure)
+    # For each place at which a curve peaks, the highest peak.
+    top_by_place: dict[Best, Fraction] = {}
+    usual_curves = []
+    for background in _backgrounds(formula, figure):
+        points = list(curve.points_by_value(background).values())
+        top = max(points)
+        place = _place_of_top(points)
+        top_by_place[place] = max(top, top_by_place.get(place, top))
+        if all(background.values()):  # a zero is unusual: any result meets a plan of 0
+            usual_curves.append(points)
+
+    best_ends = top_by_place.keys() & {Best.HIGHEST, Best.LOWEST}
+    # A peak in the middle counts only if no end earns more. A lower one is just the edge of a dip.
+    middle_top = top_by_place.get(Best.MIDDLE)
+    if middle_top is not None and all(middle_top >= top_by_place[end] for end in best_ends):
+        return Best.MIDDLE
+    if len(best_ends) > 1:  # the background decides which end is better
+        return Best.VARYING
+    if not best_ends:  # on every curve, the two ends tie for the most points
+        return Best.BOTH_ENDS
+    # One end is best, but the figure may still be a baseline or a workload rather than a result.
+    if _is_context(usual_curves, max(top_by_place.values()), is_first=is_first):
+        return Best.CONTEXT
+    end = best_ends.pop()
+    if any(_sets_bar(formula, figure, other, end) for other in other_figures(formula, figure)):
+        return Best.SETS_BAR
+    return end
+
+
+def other_figures(formula: Node, figure: Symbol) -> list[Symbol]:
+    """Return the figures that *formula* reads beside *figure*; a target or a switch is not a figure."""
+    others = (symbol for symbol in tree.symbols(formula) if symbol != figure)
+    return [symbol for symbol in others if split_variable_name(symbol.name)[0] is None]
+
+
+def _sets_bar(formula: Node, figure: Symbol, result: Symbol, best_end: Best) -> bool:
+    """Say whether *figure* is no result itself, but only changes what the figure *result* must reach.
+
+    A heavy workload may ease the target for files on time, say. Such a figure has a dip: somewhere a move towards its
+    *best_end* earns fewer points. Yet on both sides of the dip the result can earn the same least and most points.
+    """
+    # There is one curve along the result for each value of the figure, from its worst to its best.
+    usual = _usual_values(formula)
+    worst_first = _values_to_try(formula, figure, usual)
+    if best_end is Best.LOWEST:
+        worst_first.reverse()
+    along_result = _Curve(formula, result)
+    backgrounds = [{**usual, figure.name: value} for value in worst_first]
+    curves = [along_result.points_by_value(background) for background in backgrounds]
+
+    # The result itself must move the points one way only.
+    if not _all_move_one_way(curves):
+        return False
+    # If even the best result earns only the least points while the figure has its usual value, then the figure
+    # decides the points itself.
+    least = min(min(curve.values()) for curve in curves)
+    if max(along_result.points_by_value(usual).values()) == least:
+        return False
+
+    has_dip = False
+    for before, after in _dips(along_result, backgrounds, curves):
+        if (min(before), max(before)) != (min(after), max(after)):
+            return False  # the dip changes what the result can earn
+        has_dip = True
+    return has_dip
+
+
+def _dips(
+    along_result: _Curve,
+    backgrounds: Sequence[Mapping[str, Fraction]],
+    curves: Sequence[Mapping[Fraction, Fraction]],
+) -> Iterator[tuple[list[Fraction], list[Fraction]]]:
+    """Yield what the same results earn in one background and in the next, wherever some result earns less in the next.
+
+    The results 80, 90 and 100 may earn 0, 10 and 10 in one, and 0, 0 and 10 in the next. That is a dip, since 90 loses.
+    Each of *backgrounds* has one of *curves*, whose keys are the results worth trying there.
+    """
+    for index, next_index in pairwise(range(len(backgrounds))):
+        results = curves[index].keys() | curves[next_index].keys()
+        before = [along_result.at(backgrounds[index], value) for value in results]
+        after = [along_result.at(backgrounds[next_index], value) for value in results]
+        if any(new < old for old, new in zip(before, after, strict=True)):
+            yield before, after
+
+
+def _all_move_one_way(curves: Sequence[Mapping[Fraction, Fraction]]) -> bool:
+    """Say whether the points change along the *curves*, and either only rise in all of them or only fall."""
+    pairs = (pair for curve in curves for pair in pairwise(curve.values()))
+    pair_directions = {before < after for before, after in pairs if before != after}
+    return len(pair_directions) == 1
+
+
+def _is_context(curves: Sequence[Sequence[Fraction]], top: Fraction, *, is_first: bool) -> bool:
+    """Say whether a figure only describes the circumstances, as a baseline or a workload does, and is no result.
+
+    That is so if the *top* points can be earned both at its lowest and at its highest value.
+    Each of the *curves* lists the points at rising values of the figure, while the other figures stay fixed.
+    """
+    at_lowest = {points[0] for points in curves}
+    at_highest = {points[-1] for points in curves}
+    if top not in at_lowest or top not in at_highest:
+        return False
+    if not is_first:
+        return True
+    # A rule's first figure is its result. The exception is one like the number of cases: its lowest value,
+    # "no cases", earns the top whatever else is reported, while the very next value may not.
+    return at_lowest == {top} and any(points[1] < top for points in curves)
+
+
+def _place_of_top(points: Sequence[Fraction]) -> Best:
+    if max(points) > max(points[0], points[-1]):
+        return Best.MIDDLE
+    if points[0] == points[-1]:
+        return Best.BOTH_ENDS
+    return Best.LOWEST if points[0] > points[-1] else Best.HIGHEST
+
+
+def _backgrounds(formula: Node, figure: Symbol) -> Iterator[dict[str, Fraction]]:
+    """Yield values for all symbols but *figure*: at their ends, and at the formula's thresholds."""
+    usual = _usual_values(formula)
+    others = [symbol for symbol in tree.symbols(formula) if symbol != figure]
+    axes = [_values_to_try(formula, symbol, usual) for symbol in others]
+    ends = [[axis[0], axis[-1]] for axis in axes]
+    # The combinations of ends are drawn apart, since a sample of all combinations could miss them.
+    for chosen in dict.fromkeys([*_sampled_combinations(ends), *_sampled_combinations(axes)]):
+        yield {symbol.name: value for symbol, value in zip(others, chosen, strict=True)}
+
+
+def _values_to_try(
+    formula: Node, symbol: Symbol, background: Mapping[str, Fraction]
+) -> list[Fraction]:
+    """Return the ends of a symbol's range and its values beside each threshold, in rising order."""
+    return list(_Curve(formula, symbol).points_by_value(background))
+
+
+def _usual_values(formula: Node) -> dict[str, Fraction]:
+    """Return a round value from the middle of each symbol's range."""
+    usual = {}
+    for symbol in tree.symbols(formula):
+        values = symbol.quantity.probes(map(Fraction, ROUND_NUMBERS))
+        usual[symbol.name] = values[len(values) // 2]
+    return usual
+
+
+def _sampled_combinations(axes: Sequence[Sequence[Fraction]]) -> list[tuple[Fraction, ...]]:
+    """Return all combinations of the values of *axes* if they are few, and else always the same sample."""
+    if prod(map(len, axes)) <= MOST_COMBINATIONS:
+        return list(product(*axes))
+    chance = Random(0)  # noqa: S311
+    return [tuple(chance.choice(axis) for axis in axes) for _ in range(MOST_COMBINATIONS)]
+
+
+class _Curve:
+    """The values of a formula along one figure."""
+
+    def __init__(self, formula: Node, figure: Symbol) -> None:
+        self._figure = figure
+        nodes = tree.arrange([formula])
+        margins = [margin for margin in _margins(nodes) if figure in tree.symbols(margin)]
+        self._calculation = Calculation.of([formula, *dict.fromkeys(margins)])
+        self._constants = [node.value for node in nodes if isinstance(node, Constant)]
+
+    def at(self, others: Mapping[str, Fraction], value: Fraction) -> Fraction:
+        """Return the points for one *value* of the figure."""
+        return self._calculation({**others, self._figure.name: value})[0]
+
+    def points_by_value(self, others: Mapping[str, Fraction]) -> dict[Fraction, Fraction]:
+        """Return the points by rising value of the figure: at its ends, and on both sides of each threshold.
+
+        The first round tries values near likely thresholds. Each further one looks where a margin changed its sign.
+        """
+        quantity = self._figure.quantity
+        likely_thresholds = [*map(Fraction, ROUND_NUMBERS), *self._constants, *others.values()]
+        points: dict[Fraction, Fraction] = {}
+        margins = {}
+        for _ in range(MOST_REFINEMENTS):
+            untried = set(quantity.probes(likely_thresholds)) - points.keys()
+            if not untried:
+                break
+            for value in untried:
+                # The calculation gives the points, and then every margin.
+                results = self._calculation({**others, self._figure.name: value})
+                points[value] = results[0]
+                margins[value] = results[1:]
+            likely_thresholds = list(_crossings(margins))
+        return dict(sorted(points.items()))
+
+
+def _margins(nodes: Sequence[Node]) -> Iterator[Node]:
+    """Yield, for each comparison among *nodes*, a formula that is 0 at its threshold."""
+    for node in nodes:
+        if isinstance(node, Apply) and node.op in COMPARING:
+            yield from (tree.subtract(left, right) for left, right in pairwise(node.args))
+        elif isinstance(node, Apply) and isinstance(node.data, Table):
+            for row in node.data.rows:
+                for column, band in zip(node.args, row.bands, strict=True):
+                    yield from (tree.subtract(column, Constant(limit)) for limit in band.limits)
+
+
+def _crossings(margins: Mapping[Fraction, Sequence[Fraction]]) -> Iterator[Fraction]:
+    """Yield the values of a figure at which a comparison may flip, so that they are tried next.
+
+    *margins* holds, for each value tried so far, the difference between the two sides of every comparison.
+    If one is -2 at the value 10 and 3 at 20, it is probably 0 at 14.
+    """
+    for low, high in pairwise(sorted(margins)):
+        for before, after in zip(margins[low], margins[high], strict=True):
+            # The signs differ, or one is 0. The numerators carry the signs, and are cheaper to multiply.
+            reaches_zero = before.numerator * after.numerator <= 0 and before != after
+            if reaches_zero:
+                yield low + (high - low) * before / (before - after)  # where a straight line does
+                # A curved margin crosses elsewhere, so the midpoint is tried too. A very wide gap is crossed in
+                # bounded leaps instead: between 5 and a million, 55 comes next.
+                is_between_tried_values = before != 0 and after != 0
+                if is_between_tried_values:
+                    yield min((low + high) / 2, low + LONGEST_LEAP * abs(low))

@@ -1,0 +1,197 @@
+"""A covenant from a list of criteria or contents."""
+
+from __future__ import annotations
+
+from collections.abc import Iterable, Iterator, Mapping
+from contextlib import suppress
+from fractions import Fraction
+from numbers import Real
+from typing import Any, Literal
+
+from attrs import asdict, evolve
+
+from covenant_rules._common.arguments import require_list, require_type
+from covenant_rules._common.diagnostics import CovenantError
+from covenant_rules._common.language import Text, word
+from covenant_rules._common.names import key_text
+from covenant_rules._compiler.inherited_figures import refuse_inherited_figures
+from covenant_rules._compiler.lone_criterion import Declarer
+from covenant_rules._compiler.missed_targets import marked_as_new, require_below
+from covenant_rules._compiler.structuring import fields_by_key
+from covenant_rules._engine.formula.quantity import ANY, number_from_text, unambiguous_decimal_text
+from covenant_rules._engine.model import covenant as shapes
+from covenant_rules._engine.model.covenant import asks_for_information
+from covenant_rules._engine.model.terms import Combine, NotApplicable
+from covenant_rules._engine.rules.registry import Registry, registry_for
+
+
+def covenant_of(
+    title: str | Text,
+    criteria: Iterable[shapes.Criterion] | Iterable[shapes.Content],
+    *,
+    combine: Combine | Literal["sum", "mean", "best_of"] | None = None,
+    measures: Mapping[str, shapes.Measure] | None = None,
+    registry: Registry | None = None,
+    **terms: Any,
+) -> shapes.Covenant:
+    """Return a covenant that adds up criteria or contents, on the usual terms.
+
+    The total is rounded half up to two decimals, equal totals share a rank, and a missing figure leaves a range.
+
+    Unless `from_` names it, a criterion's only figure is reported under the criterion's id. Several figures are
+    called `ID_PARAMETER`, after the parameters of its rules. A ready criterion takes its sector's figures.
+    A target such as `{"from": "planned"}` is a further figure, in the unit of the result.
+    Without settings, `rule="core.yes_no"` gives all points or none. An `indicator` with a target needs `below`,
+    which says what a miss earns: "nothing" or "proportion".
+
+    A figure has the unit and the limits that its rule declares. Where a rule takes any number or count, as
+    `core.achievement` does, the figure has no useful upper limit: declare it in *measures*, so that 950 % is refused.
+
+    To edit a table later, keep its criteria as you wrote them, and call this again. Those of the result are tied to
+    their figures, so a copy of one reads the figure of its original.
+
+    Args:
+        title: what papers call the covenant.
+        criteria: the contents, each with its criteria. Criteria alone are put into one content, whose id is "A".
+            With `posts`, it has the points of the post that has the most.
+        combine: "mean" takes the mean of the listed items by their `weight`, and "best_of" the best of them,
+            instead of their sum. They must then all have the same points.
+        measures: the figures that you declare yourself, by id.
+        registry: the rules that may be named, as for `load`.
+        terms: other fields of `model.Covenant`, such as `limits`. By default its id, `covenant`, is
+            "covenant", and its `edition` is "1".
+
+    >>> import covenant_rules as cr
+    >>> late = cr.Criterion("late", "Late files", 10, rule="core.declining", with_={"each": 2})
+    >>> covenant = cr.covenant_of("Covenant of 2026", [late], edition="2026")
+    >>> cr.score(cr.load(covenant, reports=[{"unit": "a", "late": 3}]))["a"].total
+    Fraction(4, 1)
+    """
+    _check_keywords(terms)
+    require_list(criteria, "criteria")
+    if measures and not hasattr(measures, "items"):
+        raise TypeError(f"`measures` is of type {type(measures).__name__}; wanted is a dict by id")
+    listed: list[Any] = list(criteria)
+    declared = {key_text(name): measure for name, measure in (measures or {}).items()}
+    declarer = Declarer(registry_for(*listed, given=registry), dict(declared))
+
+    if any(isinstance(item, shapes.Content) for item in listed):
+        contents = []
+        for content in listed:
+            require_type(content, shapes.Content, "criteria[…]")
+            contents.append(evolve(content, criteria=_declare_figures(content.criteria, declarer)))
+        top_criteria = [criterion for content in contents for criterion in content.criteria]
+        refuse_inherited_figures(_nested(top_criteria), declared, declarer)
+        require_below(_nested(top_criteria))
+        return marked_as_new(declarer.covenant(title, contents, {"combine": combine, **terms}))
+
+    listed = _declare_figures(listed, declarer)
+    refuse_inherited_figures(_nested(listed), declared, declarer)
+    require_below(_nested(listed))
+    points = _standard_points(listed, combine)
+    posts = terms.get("posts")
+    if posts and isinstance(posts, Mapping) and combine in (None, Combine.SUM):
+        points = _points_of_fullest_post(listed, posts)
+    content = shapes.Content(
+        _content_id(listed), word("ledger.all_criteria"), points, listed, combine
+    )
+    return marked_as_new(declarer.covenant(title, [content], terms))
+
+
+def _check_keywords(terms: Mapping[str, Any]) -> None:
+    """Refuse a keyword that is no term of a covenant.
+
+    Raises:
+        TypeError: it lists the keywords, and says where bonuses, awards and reports go instead.
+    """
+    if "contents" in terms:
+        raise TypeError("pass the contents as the second argument of `covenant_of`")
+    known = [name for name in fields_by_key(shapes.Covenant) if name not in ("title", "contents")]
+    for name in terms:
+        if name not in known:
+            raise TypeError(
+                f"`covenant_of` has no keyword `{name}`; it takes {', '.join(known)} and registry. "
+                "A bonus or a penalty is one of a criterion's `lines`, and `limits` caps them. "
+                "Awards, registrations and reports go to `load`, as in `load(covenant, awards=…)`"
+            )
+
+
+def _declare_figures(
+    criteria: Iterable[shapes.Criterion | shapes.Content], declarer: Declarer
+) -> list[shapes.Criterion]:
+    """Return *criteria* with a measure for each figure that their rules take; *declarer* collects the new measures."""
+    require_list(criteria, "criteria")
+    declared = []
+    for criterion in criteria:
+        if isinstance(criterion, shapes.Content):
+            # Inside another content it is a heading. It keeps all its fields, so that loading refuses its `limits`.
+            heading = shapes.Criterion(**asdict(criterion, recurse=False))
+            members = _declare_figures(criterion.criteria, declarer)
+            declared.append(evolve(heading, criteria=members))
+        else:
+            require_type(criterion, shapes.Criterion, "criteria[…]")
+            declared.append(declarer.declare_own_figures(criterion))
+    return declared
+
+
+def _readable_points(criteria: Iterable[shapes.Criterion]) -> Iterator[Fraction]:
+    """Yield the criteria's points, but no faulty ones: loading reports those with their location."""
+    for criterion in criteria:
+        points: object = criterion.points
+        if isinstance(points, Real):
+            yield criterion.points
+        else:
+            with suppress(CovenantError):
+                yield number_from_text(unambiguous_decimal_text(str(points), ANY))
+
+
+def _standard_points(criteria: Iterable[shapes.Criterion], combine: str | None) -> Fraction:
+    """Return the points of a content of *criteria*: their sum, or for a mean or the best the points that all share."""
+    scored = []
+    for_information = set()
+    for criterion in criteria:
+        is_copy = criterion.points == 0 and criterion.like in for_information
+        if is_copy or asks_for_information(criterion):
+            for_information.add(criterion.id)
+        else:
+            scored.append(criterion)
+    points = list(_readable_points(scored))
+    if combine not in (Combine.MEAN, Combine.BEST_OF):
+        return sum(points, Fraction(0))
+    if len(set(points)) > 1:
+        raise ValueError(
+            f'with `combine="{combine}"`, give all criteria the same points, such as 100'
+        )
+    return max(points, default=Fraction(0))
+
+
+def _points_of_fullest_post(
+    criteria: Iterable[shapes.Criterion], posts: Mapping[str, Iterable[str]]
+) -> Fraction:
+    """Return the most that the *criteria* of one post add up to, since nobody has those of all posts."""
+    # What is no list of ids is reported by loading, with its location.
+    ids_by_post = [
+        set(map(str, ids)) if isinstance(ids, Iterable) else set() for ids in posts.values()
+    ]
+    of_any_post = set[str]().union(*ids_by_post)
+    scored = [criterion for criterion in _nested(criteria) if not criterion.criteria]
+    droppable = of_any_post & {
+        each.id for each in scored if each.not_applicable in (None, NotApplicable.DROP)
+    }
+    by_post = ([each for each in scored if each.id not in droppable - own] for own in ids_by_post)
+    return max(sum(_readable_points(own), Fraction(0)) for own in by_post)
+
+
+def _content_id(criteria: Iterable[shapes.Criterion]) -> str:
+    """Return an id that no criterion has."""
+    taken = {criterion.id for criterion in _nested(criteria)}
+    name = "A"
+    while name in taken:
+        name += "A"
+    return name
+
+
+def _nested(criteria: Iterable[shapes.Criterion]) -> Iterator[shapes.Criterion]:
+    for criterion in criteria:
+        yield criterion
+        yield from _nested(criterion.criteria or ())

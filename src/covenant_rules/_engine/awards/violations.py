@@ -1,0 +1,39 @@
+"""Kinds of violations, as offices spell them."""
+
+from __future__ import annotations
+
+import re
+
+from covenant_rules._common.language import id_of, normalise
+from covenant_rules._common.names import name_key
+from covenant_rules._common.semantics import undone
+
+# Matched against an id. A workbook hands `không` on as `false`.
+_NONE = r"|0|false|none|nil|no(-violations?)?|(khong|ko|chua)(-co)?(-gi|-vi-pham(-gi|-nao)?)?"
+# Matched with its accents, since `nợ` (debt) and `chữa` (to cure) deny nothing.
+_DENIAL = r"\W*(không|khong|ko|chưa|chua|no|not)[\W_]+\w"
+
+
+def violation_key(kind: str) -> str:
+    """Return what all spellings of a kind of violation share.
+
+    >>> violation_key("Kỉ luật") == violation_key("ky-luat")
+    True
+    """
+    if undone("violations-by-name"):
+        return kind
+    return name_key(id_of(kind) or kind)
+
+
+def means_no_violation(kind: str) -> bool:
+    """Say whether *kind* is what an office writes where there was no violation."""
+    spelling = id_of(kind) or kind.strip("-–—. ")
+    return bool(re.fullmatch(_NONE, spelling)) and not undone("violations-by-name")
+
+
+def may_deny_a_violation(kind: str) -> bool:
+    """Say whether *kind* begins with a "no" or "not", and so may mean that there was no violation.
+
+    "Không phát hiện vi phạm" (none found) does, but "không nộp báo cáo" (no report sent) is a violation.
+    """
+    return bool(re.match(_DENIAL, normalise(kind).casefold()))

@@ -1,0 +1,79 @@
+"""The registrations of a bloc, indexed once however often its reports are replaced."""
+
+from __future__ import annotations
+
+from collections import Counter, defaultdict
+from collections.abc import Mapping
+from fractions import Fraction
+from functools import cached_property
+
+from attrs import frozen
+
+from covenant_rules._common.memo import memo_of, once_per_value, stand_in
+from covenant_rules._common.names import name_key
+from covenant_rules._engine.compiled.bloc import Bloc, Filling, Registration, shared_slots
+from covenant_rules._engine.compiled.covenant import Covenant
+
+WHOLE_SHARE = Fraction(100)
+
+
+@frozen(eq=False)
+class Roster:
+    """The units that signed a covenant."""
+
+    covenant: Covenant
+    units: tuple[Registration, ...]
+
+    @cached_property
+    def registrations(self) -> Mapping[str, Registration]:
+        """The registrations by unit."""
+        return {registration.unit: registration for registration in self.units}
+
+    @cached_property
+    def successors(self) -> Mapping[str, tuple[str, ...]]:
+        """For each former unit, the units that it was merged into; several if it was divided."""
+        successors: dict[str, tuple[str, ...]] = {}
+        for registration in self.units:
+            for former in registration.merged_from:
+                successors[former] = (*successors.get(former, ()), registration.unit)
+        return successors
+
+    @cached_property
+    def absorbed(self) -> tuple[str, ...]:
+        """The former units that other units took over in full: their shares add up to 100 per cent."""
+        taken = defaultdict[str, Fraction](Fraction)
+        for registration in self.units:
+            for former in registration.merged_from:
+                if former != registration.unit:
+                    taken[former] += registration.shares.get(former, WHOLE_SHARE)
+        return tuple(former for former, share in taken.items() if share >= WHOLE_SHARE)
+
+    @cached_property
+    def bloc_names(self) -> Mapping[str, str]:
+        """One spelling of each bloc that a registration names, by its `name_key`."""
+        names = {registration.bloc for registration in self.units if registration.bloc}
+        # In reverse, so that of several spellings the first in sorted order is kept.
+        return {name_key(name): name for name in sorted(names, reverse=True)}
+
+    @cached_property
+    def choices(self) -> Counter[frozenset[tuple[str, Filling]]]:
+        """The number of units that made each choice of indicators for their slots."""
+        return Counter(map(shared_slots, self.units))
+
+    @cached_property
+    def without_bloc(self) -> tuple[str, ...]:
+        """The units whose registration names no bloc."""
+        return tuple(registration.unit for registration in self.units if not registration.bloc)
+
+
+@once_per_value
+def roster_of(bloc: Bloc) -> Roster:
+    """Return the roster of *bloc*; copies of it with other reports share one."""
+    # Such copies have the same covenant and the same tuple of registrations, so the covenant caches its latest roster.
+    cache = memo_of(bloc.covenant)
+    roster: Roster | None = cache.get(Roster)
+    if roster is None or roster.units is not bloc.registrations:
+        # It gets a copy of the covenant, since the covenant itself would make a reference cycle through that cache.
+        roster = Roster(stand_in(bloc.covenant), bloc.registrations)
+        cache[Roster] = roster
+    return roster

@@ -1,0 +1,188 @@
+"""The number that a rule computes with: a `Fraction` that takes a float for the decimal that was written."""
+
+from __future__ import annotations
+
+import decimal
+from collections.abc import Callable
+from datetime import date
+from decimal import Decimal
+from fractions import Fraction
+from numbers import Integral
+from typing import Any
+
+from covenant_rules._common.frozen import FrozenDict
+from covenant_rules._common.language import decimal_places
+from covenant_rules._common.semantics import REAL_VALUES, undone
+from covenant_rules._engine.formula.quantity import to_exact_number
+from covenant_rules._engine.formula.rounding import RoundingMode, round_exact
+from covenant_rules._engine.formula.tracer.days import (
+    MayBeDays,
+    day_attribute,
+    day_type_of,
+    with_days,
+)
+from covenant_rules._engine.formula.tracer.floats import number_meant
+
+DECIMAL_MODES = FrozenDict(
+    {
+        decimal.ROUND_HALF_UP: RoundingMode.HALF_UP,
+        decimal.ROUND_HALF_EVEN: RoundingMode.HALF_EVEN,
+        decimal.ROUND_DOWN: RoundingMode.DOWN,
+        decimal.ROUND_FLOOR: RoundingMode.FLOOR,
+        decimal.ROUND_CEILING: RoundingMode.CEILING,
+    }
+)
+
+
+def _exactly(name: str) -> Callable[..., Any]:
+    """Return the method *name* of `Fraction`, with operands and result read as written."""
+    inherited = getattr(Fraction, name)
+
+    def method(self: Written, *others: Any) -> Any:
+        operands = [as_written(other) for other in others]
+        if not all(isinstance(operand, int | float | Fraction) for operand in operands):
+            return NotImplemented
+        result = inherited(self, *operands)
+        return Written(result) if type(result) is Fraction else result
+
+    return method
+
+
+@with_days
+class Written(Fraction, MayBeDays):
+    """An exact number whose operators also take floats and decimals.
+
+    Plain Python finds `Fraction(9, 10) >= 0.9` false, and refuses to add a `Decimal` to a `Fraction`.
+
+    >>> Written(9, 10) >= 0.9, as_written(0.1) + Decimal("0.2")
+    (True, Fraction(3, 10))
+    """
+
+    __slots__ = ("source", "stands_for")
+    source: int | float | Decimal  # what the author wrote, for texts; a computed number has none
+    stands_for: type | None
+
+    @classmethod
+    def of(cls, value: Fraction | Decimal | int, source: float | Decimal) -> Written:
+        """Return *value*, which prints like *source*."""
+        number = cls(value)
+        number.source = source
+        return number
+
+    __add__, __radd__ = _exactly("__add__"), _exactly("__radd__")
+    __sub__, __rsub__ = _exactly("__sub__"), _exactly("__rsub__")
+    __mul__, __rmul__ = _exactly("__mul__"), _exactly("__rmul__")
+    __truediv__, __rtruediv__ = _exactly("__truediv__"), _exactly("__rtruediv__")
+    __floordiv__, __rfloordiv__ = _exactly("__floordiv__"), _exactly("__rfloordiv__")
+    __mod__, __rmod__ = _exactly("__mod__"), _exactly("__rmod__")
+    __pow__ = _exactly("__pow__")
+    __lt__, __le__ = _exactly("__lt__"), _exactly("__le__")
+    __gt__, __ge__ = _exactly("__gt__"), _exactly("__ge__")
+    __neg__, __pos__ = _exactly("__neg__"), _exactly("__pos__")
+    __abs__ = _exactly("__abs__")
+    __round__ = _exactly("__round__")
+    __eq__ = _exactly("__eq__")
+    __hash__ = Fraction.__hash__  # type: ignore[assignment]
+
+    def __rpow__(self, base: Any) -> Any:
+        base = as_written(base)
+        if not isinstance(base, int | float | Fraction):
+            return NotImplemented
+        return as_written(Fraction(base) ** Fraction(self))
+
+    def __divmod__(self, other: Any) -> tuple[Any, Any]:
+        return self // other, self % other
+
+    def as_plain_number(self) -> Written:
+        """Return the same number, standing for neither a date nor a duration."""
+        return Written(self)
+
+    def __getattr__(self, name: str) -> object:
+        """Give the attributes of the date or duration that the number stands for, if any."""
+        # An unset slot arrives here too, and `day_type_of` would ask for it again.
+        is_of_days = name not in Written.__slots__ and day_type_of(self) is not None
+        attribute = day_attribute(self, name) if is_of_days else None
+        if attribute is None:
+            raise AttributeError(f"'Fraction' object has no attribute {name!r}")
+        return attribute
+
+    def __index__(self) -> int:
+        if self.denominator != 1:
+            raise TypeError(f"{self} is no whole number")
+        return self.numerator
+
+    def is_integer(self) -> bool:
+        """Say whether the number is whole; `Fraction` can only since Python 3.12."""
+        return self.denominator == 1
+
+    def quantize(self, exp: Fraction | Decimal, rounding: str | None = None) -> Written:
+        """Round as `Decimal.quantize` does."""
+        decimals = decimals_like(exp)
+        mode = DECIMAL_MODES.get(rounding or decimal.getcontext().rounding)
+        if mode is None or decimals < 0:  # a rounding that only `Decimal` has
+            return Written(self._decimal().quantize(Decimal(1).scaleb(-decimals), rounding))
+        return Written(round_exact(self, decimals, mode))
+
+    def to_integral_value(self, rounding: str | None = None) -> Written:
+        """Round as `Decimal.to_integral_value` does."""
+        return self.quantize(Decimal(1), rounding)
+
+    def _decimal(self) -> Decimal:
+        return Decimal(self.numerator) / self.denominator
+
+    def __repr__(self) -> str:
+        return f"Fraction({self.numerator}, {self.denominator})"
+
+    def _day(self) -> date | None:
+        """Return the date that the number stands for, whose text it has; None for any other number."""
+        if day_type_of(self) is not date or not self.is_integer() or undone(REAL_VALUES):
+            return None
+        try:
+            return date.fromordinal(int(self))
+        except (ValueError, OverflowError):  # a sample may lie outside the calendar
+            return None
+
+    def __str__(self) -> str:
+        day = self._day()
+        if day is not None:
+            return str(day)
+        return str(self.source) if hasattr(self, "source") else super().__str__()
+
+    def __format__(self, spec: str, /) -> str:
+        """Format the `source`, the float or decimal that the author wrote; a computed number as an int or a decimal."""
+        if not spec:
+            return str(self)
+        day = self._day()
+        if day is not None:
+            return format(day, spec)
+        if hasattr(self, "source"):
+            return format(self.source, spec)
+        return format(self.numerator if self.denominator == 1 else self._decimal(), spec)
+
+
+def as_written(value: object) -> Any:
+    """Return a float, a `Decimal` or a `Fraction` as a `Written`, if it stands for a number; else *value* itself.
+
+    The float 0.1 becomes exactly 1/10. Whole numbers are exact already. A float such as `math.pi`, which is no short
+    decimal or simple fraction, stays a float, and an infinite `Decimal` becomes one.
+    """
+    if type(value) in (Written, int, bool):
+        return value
+    if type(value) is Fraction:
+        return Written(value)
+    if isinstance(value, float):
+        number = number_meant(value)
+        return value if number is None else Written.of(number, value)
+    if isinstance(value, Decimal):
+        return Written.of(to_exact_number(value), value) if value.is_finite() else float(value)
+    if isinstance(value, Integral) and not isinstance(value, int):  # of numpy
+        return int(value)
+    return value
+
+
+def decimals_like(example: Fraction | Decimal) -> int:
+    """Return how many decimals *example* was written with, as in `quantize(Decimal("0.01"))`."""
+    source = getattr(example, "source", example)
+    if isinstance(source, Decimal):
+        return -int(source.as_tuple().exponent)
+    return decimal_places(Fraction(example)) or 0

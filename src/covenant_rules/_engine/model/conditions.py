@@ -1,0 +1,133 @@
+"""Conditions of awards, as values: what a policy may ask of a unit or a person."""
+
+from __future__ import annotations
+
+from collections.abc import Callable, Iterator
+from fractions import Fraction
+from typing import Literal
+
+from attrs import field, frozen
+
+from covenant_rules._common.diagnostics import NumberError
+from covenant_rules._engine.formula.table import Band
+from covenant_rules._engine.model.converters import Items, freeze_items, to_band, to_names
+from covenant_rules._engine.model.terms import OVER_THE_YEAR
+
+ANY = "any"
+WAYS_OVER_THE_YEAR = ("sum", "mean", "minimum", "maximum")
+
+
+@frozen
+class BandInWords(Band):
+    """A band such as `>= khá`, which has no limits until `load` reads its *text* by the measure."""
+
+    text: str = ""
+
+    def written(self, limit: Callable[[Fraction], str]) -> str:  # noqa: ARG002
+        """Return the band as it was given."""
+        return self.text
+
+
+def _to_band_or_words(value: str | int | Band) -> Band:
+    try:
+        return to_band(value)
+    except NumberError:
+        return BandInWords(text=str(value))
+
+
+@frozen
+class Measured:
+    """A condition that a number of the unit lies in a band.
+
+    *what* is `rank`, `points`, `percent` (of the standard points), `weakest` (the lowest per cent
+    among all `contents` or `criteria`), `months`, `without_bonus` (the total less all bonus) or `measure`;
+    *node* a content, a criterion or a measure, or None for the covenant.
+
+    A measure that is reported for each period names one, as `late@q1`, or is taken *over* the year.
+
+    >>> from covenant_rules import model as m
+    >>> seldom_late = m.Measured("measure", "<= 3", "late", over="sum")
+    """
+
+    what: str
+    band: Band = field(converter=_to_band_or_words)
+    node: str | None = None
+    over: Literal["sum", "mean", "minimum", "maximum"] | None = field(
+        default=None, kw_only=True, eq=False, repr=False
+    )
+
+    def __attrs_post_init__(self) -> None:
+        """Make *over* a part of the measure's name, and refuse words in a band unless a measure may explain them."""
+        if self.over is not None:
+            if self.what != "measure" or self.node is None:
+                raise TypeError(
+                    '`over` needs a measure, as in `Measured("measure", "<= 3", "late")`'
+                )
+            measure, _, _ = self.node.partition(OVER_THE_YEAR)
+            object.__setattr__(self, "node", f"{measure}{OVER_THE_YEAR}{self.over}")
+        if isinstance(self.band, BandInWords) and self.what != "measure":
+            to_band(self.band.text)
+
+
+@frozen
+class Marked:
+    """A condition on a recorded fact about a unit or person.
+
+    *what* is `registered`, `violation`, `veto`, `reported`, `group`, `class`, `award`, `passed`,
+    `leader` or `holds` (a named condition); *names* are alternatives, `any` stands for all.
+    """
+
+    what: str
+    names: tuple[str, ...] = field(converter=to_names)
+
+
+@frozen
+class Held:
+    """A condition that somebody had an award in *every* one of the last *years*, or at least so many *times*."""
+
+    award: str
+    years: int
+    every: bool
+    times: int = 1
+
+
+@frozen
+class Not:
+    """The condition does not hold."""
+
+    inner: Condition
+
+
+@frozen(field_transformer=freeze_items)
+class AllOf:
+    """Every part holds."""
+
+    parts: Items[Condition]
+
+
+@frozen(field_transformer=freeze_items)
+class AnyOf:
+    """At least one part holds."""
+
+    parts: Items[Condition]
+
+
+@frozen
+class OfUnit:
+    """The condition holds of the unit that a person belongs to."""
+
+    inner: Condition
+
+
+Condition = Measured | Marked | Held | Not | AllOf | AnyOf | OfUnit
+
+
+def walk_condition(condition: Condition) -> Iterator[Condition]:
+    """Yield *condition* and every condition in it."""
+    yield condition
+    match condition:
+        case Not(inner) | OfUnit(inner):
+            yield from walk_condition(inner)
+        case AllOf(parts) | AnyOf(parts):
+            for part in parts:
+                yield from walk_condition(part)

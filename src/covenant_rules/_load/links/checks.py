@@ -1,0 +1,147 @@
+"""Checks of `links.yaml`: by itself, and beside the measures and awards of its year."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator
+
+from attrs import evolve
+
+from covenant_rules._common.language import word
+from covenant_rules._common.stages import FINAL
+from covenant_rules._compiler.documents.problems import PathKey, Problems
+from covenant_rules._engine.compiled.bloc import Bloc
+from covenant_rules._engine.model.conditions import Marked
+from covenant_rules._engine.model.links import Link, Links, Over, Take
+from covenant_rules._engine.model.policy import Policy, conditions_of
+from covenant_rules._engine.scoring.evidence import evidence_of
+from covenant_rules._load.links.extraction import DECISIONS
+from covenant_rules._load.links.structuring import EACH_PERIOD, links_of, named_sources, own_links
+from covenant_rules._load.reports.computed_values import check_computed_values
+
+UNKNOWN_SOURCE = "E450"
+MISFITTING_KEY = "E460"
+NO_AWARDS = "E467"
+NOT_FROM_THIS_YEAR = "E480"
+LINKED_TWICE = "E220"
+UNUSED_SOURCE = "W451"
+UNUSED_GROUP = "W496"
+
+
+def check_shape(shape: Links, problems: Problems) -> None:
+    """Report sources that are unknown or unused, and keys of a link that do not fit together."""
+    used = set()
+    for path, name in named_sources(shape):
+        used.add(name)
+        if name not in shape.sources:
+            problems.add_unknown_name(UNKNOWN_SOURCE, path, source=name, sources=shape.sources)
+    for name in shape.sources.keys() - used:
+        problems.add(UNUSED_SOURCE, ("sources", name), key=True, source=name)
+    for path, link in links_of(shape):
+        _check_link(link, path, problems)
+    for name in shape.figures:
+        # `revenue` is linked in all periods, so `revenue@h1` beside it would be a second link.
+        measure, _, period = name.partition("@")
+        if period and measure in shape.figures:
+            problems.add(LINKED_TWICE, ("figures", name), key=True, id=measure)
+    for path, key in _misuses_of_this_year(shape):
+        problems.add(NOT_FROM_THIS_YEAR, path, name=key)
+
+
+def _misuses_of_this_year(shape: Links) -> Iterator[tuple[PathKey, str]]:
+    """Yield the path and the word of everything that a source which is this very year does not allow."""
+    own = own_links(shape)
+    for path, name in named_sources(shape):
+        section = str(path[0])
+        if name in own.sources and section != "figures":  # it gives no units, groups or awards
+            yield path, section
+    for name, source in own.sources.items():
+        for key in ("stage", "hash", "key", "mergers", "vetoes"):  # these describe another year
+            if getattr(source, key):
+                yield ("sources", name, key), key
+    for name, link in own.figures.items():
+        if link.take is Take.RANK:  # every rank depends on the total that would take it
+            yield ("figures", name, "take"), link.take
+        # One link cannot mix this year with others.
+        for other_source in sorted(set(link.from_) - own.sources.keys()):
+            yield ("figures", name, "from"), other_source
+
+
+def _check_link(link: Link, path: PathKey, problems: Problems) -> None:
+    """Report each key of a link that is missing, or does not fit its other keys.
+
+    `take` is the kind of result, and `of` names its measure, criterion or award. `is` is a band that turns a number
+    into yes or no. `over` combines the results of several units, and `among` counts a unit's people with an award.
+    """
+    is_group = path[0] == "groups"
+    is_class_or_award = link.take in DECISIONS and link.among is None
+    is_yes_or_no = link.is_ is not None or is_class_or_award
+    needs_yes_or_no = is_group or link.over is Over.PERCENT  # the share of units with a yes
+    # Only figures and totals can be taken of a period, and a group has the same members all year.
+    is_total = not link.of and link.take is not Take.RANK
+    has_periods = link.take is Take.FIGURE or is_total
+    is_group_by_period = is_group and link.period == EACH_PERIOD
+    # For each key of the link, whether it is acceptable. A group only has members or not, so it has no use for
+    # rounding, stages, a default, or a sum or mean over units.
+    fits_by_key = {
+        "from": bool(link.from_),
+        "of": _has_fitting_names(link),
+        "among": link.among is None or link.take is Take.AWARD,
+        "is": is_yes_or_no or not needs_yes_or_no,
+        "over": not is_group or link.over in (None, Over.MINIMUM, Over.MAXIMUM),
+        "rounding": not (is_group and link.rounding),
+        "stages": not (is_group and link.stages),
+        "period": link.period is None or (has_periods and not is_group_by_period),
+        "default": not is_group or link.default is None,
+    }
+    for key, fits in fits_by_key.items():
+        if not fits:
+            problems.add(MISFITTING_KEY, (*path, key), name=key, remedy=word(f"links.fix_{key}"))
+
+
+def _has_fitting_names(link: Link) -> bool:
+    """Say whether `of` has as many names as the kind of result needs."""
+    if link.take in DECISIONS:
+        return bool(link.of)  # any of several classes or awards may count
+    if link.take is Take.FIGURE:
+        return len(link.of) == 1
+    if link.take is Take.RANK:
+        return not link.of
+    return len(link.of) <= 1  # the points of one content or criterion, or else the total
+
+
+def check_ratios(bloc: Bloc, problems: Problems) -> None:
+    """Report computed figures, such as ratios, that the linked figures alone make impossible.
+
+    The check of reports would miss them for a unit that has no report.
+    """
+    span = problems.places.of(("figures",), key=True)
+    for unit in bloc.links.figures:
+        evidence = evidence_of(bloc, FINAL).of(unit)
+        # There is no cell of a report to point at, so each problem points at `figures`.
+        for problem in check_computed_values(evidence, lambda *_: None):
+            problems.diagnostics.append(evolve(problem, span=span))
+
+
+def check_groups(bloc: Bloc, problems: Problems) -> None:
+    """Report linked groups that no award or class looks at."""
+    policy = bloc.awards
+    for name in bloc.links.groups:
+        if policy is None:
+            problems.add(NO_AWARDS, ("groups", name), key=True, group=name)
+        elif not _uses_group(policy, name):
+            problems.add(UNUSED_GROUP, ("groups", name), key=True, group=name)
+
+
+def _uses_group(policy: Policy, group: str) -> bool:
+    """Say whether a condition or a quota of the classes and awards depends on *group*."""
+    for condition in conditions_of(policy):
+        if isinstance(condition, Marked) and condition.what == "group" and group in condition.names:
+            return True
+    for quota in filter(None, (rule.quota for rule in policy.decisions)):
+        # The quota applies within each group, and this one is no exception.
+        if quota.within == "group" and group not in quota.except_groups:
+            return True
+        # The quota is a share of this group's members.
+        if quota.of is not None and quota.of.kind == "group" and group in quota.of.names:
+            return True
+    return False

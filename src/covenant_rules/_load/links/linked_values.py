@@ -1,0 +1,512 @@
+"""Computes the figures and group memberships that each unit takes from the sources.
+
+A unit's *formers* are the units that merged into it. A value's *origin* tells an account where it comes from.
+"""
+
+from __future__ import annotations
+
+from collections import defaultdict
+from collections.abc import Container, Iterable, Iterator, Mapping, Sequence
+from fractions import Fraction
+from functools import cached_property
+from itertools import product
+from typing import NamedTuple
+
+from attrs import evolve, frozen
+
+from covenant_rules._common.diagnostics import NumberError
+from covenant_rules._common.language import Text, word
+from covenant_rules._common.semantics import undone
+from covenant_rules._common.stages import corrected_stages, stage_key
+from covenant_rules._compiler.documents.problems import PathKey, Problems
+from covenant_rules._engine.compiled.bloc import Bloc, Registration
+from covenant_rules._engine.compiled.links import (
+    Extract,
+    Figures,
+    LinkedValue,
+    ResultColumn,
+    column_key,
+)
+from covenant_rules._engine.compiled.roster import WHOLE_SHARE
+from covenant_rules._engine.compiled.switches import id_at_period
+from covenant_rules._engine.formula.interval import Interval
+from covenant_rules._engine.formula.quantity import UNITS_IN_WORDS, Measure, Unit, unambiguous_text
+from covenant_rules._engine.model import links as shapes
+from covenant_rules._engine.model.links import Link
+from covenant_rules._load.links.checks import MISFITTING_KEY
+from covenant_rules._load.links.extraction import unit_of_measure
+from covenant_rules._load.links.meaning import conversion_factor
+from covenant_rules._load.links.structuring import EACH_PERIOD, THIS_YEAR
+from covenant_rules._load.links.succession import Succession, abbreviated_list, successions
+from covenant_rules._load.links.values import combine_results, fit_to_measure, is_in, merge_results
+
+UNKNOWN_MEASURE = "E461"
+SEVERAL_RESULTS = "E462"
+DOES_NOT_FIT = "E463"
+OTHER_UNIT_OF_MEASURE = "E464"
+NOT_EARLIER = "E465"
+COUNTED_TWICE = "E490"
+NO_COUNTERPART = "W452"
+
+
+class _SourceUnit(NamedTuple):
+    """A unit of a source."""
+
+    source: str
+    unit: str
+
+
+def _without_unearned_zeros(column: ResultColumn, link: Link, idle: Iterable[str]) -> ResultColumn:
+    """Return *column* without the 0 that an *idle* unit, such as one on leave all year, has in a part."""
+    takes_part = link.of and link.take in (shapes.Take.POINTS, shapes.Take.PERCENT)
+    # In a row without standard points, such as one of bonuses, 0 is an ordinary result.
+    if not takes_part or link.over is not None or column.scale == 0:
+        return column
+    zeros = {unit for unit in idle if unit in column.values and column.values[unit].exact == 0}
+    values = {unit: value for unit, value in column.values.items() if unit not in zeros}
+    return evolve(column, values=values)
+
+
+@frozen
+class LinkBuilder:
+    """Gives each unit of a year its values from the extracts of the sources."""
+
+    bloc: Bloc
+    shape: shapes.Links
+    extracts: Mapping[str, Extract]
+    problems: Problems
+
+    @cached_property
+    def units(self) -> Mapping[str, Registration]:
+        """The units here."""
+        return {registration.unit: registration for registration in self.bloc.registrations}
+
+    @cached_property
+    def successions(self) -> Mapping[str, Succession]:
+        """Who is who in each source."""
+        return successions(self.bloc.registrations, self.shape, self.extracts)
+
+    @cached_property
+    def counterparts(self) -> Mapping[str, Mapping[str, tuple[str, ...]]]:
+        """By source and by unit here, the units there."""
+        return {source: table.counterparts for source, table in self.successions.items()}
+
+    @cached_property
+    def _source_units(self) -> Mapping[str, Mapping[str, list[_SourceUnit]]]:
+        """The `counterparts` with their sources, built once for all links and periods."""
+        return {
+            source: {
+                unit: [_SourceUnit(source, name) for name in names] for unit, names in table.items()
+            }
+            for source, table in self.counterparts.items()
+        }
+
+    def figures(self) -> Figures:
+        """Return the linked figures, by unit and then by measure and period, such as `revenue@h1`."""
+        covenant = self.bloc.covenant
+        # A link to `revenue` fills all periods, and one to `revenue@h1` only that one.
+        periods_of = dict.fromkeys(covenant.measures, tuple(covenant.period_ids))
+        for name, period in product(covenant.measures, covenant.period_ids):
+            periods_of[id_at_period(name, period)] = (period,)
+
+        figures = defaultdict[str, dict[str, LinkedValue]](dict)
+        for name, link in self.shape.figures.items():
+            path = ("figures", name)
+            if name not in periods_of:
+                self.problems.add_unknown_name(
+                    UNKNOWN_MEASURE, path, key=True, name=name, names=periods_of
+                )
+                continue
+            measure_id = name.partition("@")[0]
+            measure = covenant.measures[measure_id]
+            periods = periods_of[name]
+            for unit, period, figure in self._figures_of_link(link, measure, periods, path):
+                figures[unit][id_at_period(measure_id, period)] = figure
+        return figures
+
+    def _figures_of_link(
+        self, link: Link, measure: Measure, periods: Sequence[str | None], path: PathKey
+    ) -> Iterator[tuple[str, str | None, LinkedValue]]:
+        """Yield each unit and period with the figure that *link* gives it, and then warn of units without a result."""
+        units_with_result: set[str] = set()
+        # Under `period: each`, every period takes its own result, but a unit's results share one origin.
+        origins = self._origins_for_all_periods(link)
+        for period_link, filled_periods in self._split_by_period(link, periods, path):
+            values = dict(self._values(period_link, path, origins, measure))
+            units_with_result.update(values)
+            for unit, figure in self._fitted_to_measure(period_link, values, measure, path):
+                for period in filled_periods:
+                    yield unit, period, figure
+        if not self._is_own(link.from_[0]):  # within a year, only the units in `match` take any
+            settled = units_with_result | self._units_meant_by_default(link)
+            unmatched = [unit for unit in self.units if unit not in settled]
+            self._warn_of_unmatched(unmatched, link.from_, path)
+
+    def _units_meant_by_default(self, link: Link) -> set[str]:
+        """Return the units that the sources know, so that the link's default hides no wrong id and no merger."""
+        if link.default is None:
+            return set()
+        known = self.units.keys() - set(self._without_counterpart(link.from_))
+        return {unit for unit in known if not self.units[unit].merged_from}
+
+    def groups(self) -> Iterator[tuple[str, Mapping[str, LinkedValue]]]:
+        """Yield each group with whether each unit is a member, and warn of units that the sources do not know."""
+        for name, link in self.shape.groups.items():
+            path = ("groups", name)
+            memberships = dict(self._values(link, path, origins={}))
+            if not memberships:  # the link found nobody at all
+                self._warn_of_unmatched(list(self.units), link.from_, path)
+            elif self._finds_units_by_name(link.from_):
+                self._warn_of_unmatched(self._without_counterpart(link.from_), link.from_, path)
+            # Otherwise `match` lists the few units that matter, such as the heads, and leaves out the rest on purpose.
+            yield name, memberships
+
+    def _finds_units_by_name(self, sources: Sequence[str]) -> bool:
+        """Say whether one of *sources* has some unit of this year under its id or title, without help of `match`."""
+        return any(self.successions[source].pairing.pairs for source in sources)
+
+    def check_earlier(self) -> None:
+        """Report sources under `earlier` that are not dated before this year, and units that none of them knows."""
+        first_day = self.bloc.covenant.year.first
+        for source in self.shape.earlier:
+            year = self.extracts[source].year
+            if first_day is None or year is None or year >= first_day.year:
+                self.problems.add(NOT_EARLIER, ("earlier",), source=source)
+        unmatched = self._without_counterpart(self.shape.earlier)
+        self._warn_of_unmatched(unmatched, self.shape.earlier, ("earlier",))
+
+    def _without_counterpart(self, sources: Sequence[str]) -> list[str]:
+        matched = {unit for source in sources for unit in self.counterparts[source]}
+        return [unit for unit in self.units if unit not in matched]
+
+    def _linked_value(self, link: Link, value: Interval, origin: Text) -> LinkedValue:
+        """Return *value* with its *origin*, for the stages that *link* lists and their corrections, or else for all."""
+        stages = [stage_key(stage) for stage in link.stages]
+        if stages and not undone("links-follow-changes"):
+            corrects = self.bloc.covenant.corrects
+            stages += [
+                stage_key(correction)
+                for correction in corrects
+                if not set(stages).isdisjoint(corrected_stages(correction, corrects))
+            ]
+        return LinkedValue(value, origin, stages=tuple(stages))
+
+    def _follows_mergers(self, source: str) -> bool:
+        """Say whether merged units take their predecessors' figures from *source*; this year has no predecessors."""
+        mergers = self.shape.sources[source].mergers
+        if undone("links-follow-changes"):
+            return bool(mergers)
+        return mergers is not False and not self._is_own(source)
+
+    def _is_own(self, source: str) -> bool:
+        return self.shape.sources[source].path in THIS_YEAR
+
+    def _split_by_period(
+        self, link: Link, periods: Sequence[str | None], path: PathKey
+    ) -> Iterator[tuple[Link, Sequence[str | None]]]:
+        """Yield links that each take one result, with those of this year's *periods* that get it.
+
+        An ordinary link gives all periods the same result. `period: each` becomes one link for each period,
+        and it is an error if a source lacks a period that counts here.
+        """
+        if link.period != EACH_PERIOD:
+            yield link, periods
+            return
+        # A period without weight does not count, so a source may lack it.
+        uncounted = [period.id for period in self.bloc.covenant.periods if not period.weight]
+        for period in periods:
+            period_link = evolve(link, period=period)
+            if period and self._all_sources_have(period_link):
+                yield period_link, [period]
+            elif period not in uncounted:
+                remedy = word("links.fix_period")
+                self.problems.add(MISFITTING_KEY, (*path, "period"), name="period", remedy=remedy)
+                return
+
+    def _all_sources_have(self, link: Link) -> bool:
+        """Say whether every source of *link* has the column that it takes."""
+        return all(column_key(link) in self.extracts[source].columns for source in link.from_)
+
+    def _origins_for_all_periods(self, link: Link) -> dict[str, Text]:
+        """Return for each unit one origin for its figures of all periods, so that an account cites it only once.
+
+        Only a link with `period: each` takes several figures for a unit; any other gives an empty result.
+        """
+        if link.period != EACH_PERIOD or not self._all_sources_have(link):
+            return {}
+        counterparts = defaultdict[str, list[_SourceUnit]](list)
+        for source in link.from_:
+            for unit, units_there in self._source_units[source].items():
+                if units_there:
+                    counterparts[unit] += units_there
+        return {unit: self._origin(link, unit, theirs) for unit, theirs in counterparts.items()}
+
+    def _fitted_to_measure(
+        self, link: Link, figures: Mapping[str, LinkedValue], measure: Measure, path: PathKey
+    ) -> Iterator[tuple[str, LinkedValue]]:
+        """Yield each unit's figure, or else the link's default, rounded for *measure*; stop at the first error."""
+        if not self._check_unit_of_measure(link, measure, path):
+            return
+        # A unit for which the sources have no result gets the default.
+        if link.default is not None:
+            origin = word("links.default").filled(self._labels(link.from_))
+            default = self._linked_value(link, Interval.point(link.default), origin)
+            figures = {unit: figures.get(unit, default) for unit in self.units}
+        for unit, figure in figures.items():
+            try:
+                value = fit_to_measure(figure.value, measure.quantity, link.rounding)
+            except NumberError as error:
+                reason = Text.each(error.diagnostics[0].message)
+                self.problems.add(DOES_NOT_FIT, path, key=True, unit=unit, reason=reason)
+                return
+            yield unit, figure if value is figure.value else evolve(figure, value=value)
+
+    def _check_unit_of_measure(self, link: Link, measure: Measure, path: PathKey) -> bool:
+        """Say whether all sources of *link* count in the unit of *measure*, and report the first that does not."""
+        quantity = measure.quantity
+        wanted = unit_of_measure(quantity)
+        takes_plain_numbers = quantity.unit not in UNITS_IN_WORDS or quantity.unit is Unit.YES_NO
+        for source in link.from_:
+            # Only figures have a unit of measure. Points, ranks and the answers of a band are plain numbers.
+            offered = self.extracts[source].columns[column_key(link)].unit_of_measure
+            if link.is_ is not None:
+                offered = ""
+            fits = offered == wanted or (not offered and takes_plain_numbers)
+            if not fits:
+                self.problems.add(
+                    OTHER_UNIT_OF_MEASURE,
+                    path,
+                    key=True,
+                    given=offered or Unit.NUMBER,
+                    wanted=wanted,
+                )
+                return False
+        return True
+
+    def _values(
+        self, link: Link, path: PathKey, origins: Mapping[str, Text], measure: Measure | None = None
+    ) -> Iterator[tuple[str, LinkedValue]]:
+        """Yield the value of each unit whose counterparts or formers have the result that *link* takes.
+
+        *origins* are those that are worded already, by unit. *measure* gets the values; a group has none.
+        """
+        columns = {source: self._column(link, source, measure) for source in link.from_}
+        counterparts_by_unit = self._counterparts_with_result(link, columns)
+
+        merged = {}
+        ignores_mergers = link.over is not None and undone("mergers-count-beside-over")
+        if measure is not None and link.take is shapes.Take.FIGURE and not ignores_mergers:
+            # Under a band the measure holds answers, so its `merge` does not say how the figures combine.
+            merge = None if link.is_ else measure.merge
+            merged = dict(self._merged_figures(link, columns, merge))
+            for unit in counterparts_by_unit.keys() - merged.keys():
+                if self._has_only_a_part(unit, columns):
+                    del counterparts_by_unit[unit]  # it reports the whole figure itself
+            if merged and merge == "sum":
+                self._check_counted_once(link, columns, merged, counterparts_by_unit, path)
+        for unit, figure in merged.items():
+            yield unit, evolve(figure, origin=origins.get(unit, figure.origin))
+
+        # Within one year, a sum over nobody is 0 and not missing. A leader's figure may count the staff who failed in
+        # a month, and none of the staff may have worked in that month.
+        allows_empty_sum = link.over is shapes.Over.SUM and self._is_own(link.from_[0])
+        # Any other unit takes the results of its counterparts. Several need `over` to say how they combine.
+        for unit, counterparts in counterparts_by_unit.items():
+            if unit in merged:
+                continue
+            if len(counterparts) > 1 and link.over is None:
+                self.problems.add(
+                    SEVERAL_RESULTS, path, key=True, unit=unit, count=len(counterparts)
+                )
+            if counterparts or allows_empty_sum:
+                results = [columns[there.source].values[there.unit] for there in counterparts]
+                origin = origins.get(unit) or self._origin(link, unit, counterparts)
+                yield unit, self._linked_value(link, combine_results(link, results), origin)
+
+    def _counterparts_with_result(
+        self, link: Link, columns: Mapping[str, ResultColumn]
+    ) -> dict[str, list[_SourceUnit]]:
+        """Return for each unit those of its counterparts that have a value in the *columns* of the sources."""
+        counterparts = defaultdict[str, list[_SourceUnit]](list)
+        for source, column in columns.items():
+            not_idle = column.values.keys() - self.extracts[source].idle
+            for unit, units_there in self._source_units[source].items():
+                # Where `over` combines the units that `match` lists, the idle ones do not count.
+                is_combined = link.over is not None and unit in self.shape.sources[source].match
+                counted = not_idle if is_combined else column.values
+                counterparts[unit] += [there for there in units_there if there.unit in counted]
+        return counterparts
+
+    def _column(self, link: Link, source: str, measure: Measure | None) -> ResultColumn:
+        """Return the results that *link* takes from *source*, as this year needs them.
+
+        Under a band they become yes or no. A figure in billions becomes one in millions, if *measure* counts so.
+        """
+        column = self.extracts[source].columns[column_key(link)]
+        if link.default is not None and not undone("unassessed-zero-is-no-result"):
+            column = _without_unearned_zeros(column, link, self.extracts[source].idle)
+        if link.is_ is not None:
+            answers = {name: is_in(link.is_, value) for name, value in column.values.items()}
+            return evolve(column, values=answers)
+        if measure is None or link.take is not shapes.Take.FIGURE:
+            return column
+        factor = conversion_factor(column.title.vi, measure)
+        if factor == 1:
+            return column
+        values = {name: value * Interval.point(factor) for name, value in column.values.items()}
+        return evolve(column, values=values)
+
+    def _merged_figures(
+        self, link: Link, columns: Mapping[str, ResultColumn], merge: str | None
+    ) -> Iterator[tuple[str, LinkedValue]]:
+        """Yield the figure of each unit that was merged or divided since the sources, from those of its predecessors.
+
+        *merge* is the measure's way to join figures, such as a sum. Sources with `mergers: false` are not asked.
+        """
+        sources = [source for source in link.from_ if self._follows_mergers(source)]
+        for unit, registration in self.units.items():
+            if not registration.merged_from:
+                continue
+            asked_columns = {source: columns[source] for source in sources}
+            share_by_predecessor = self._shares_of_predecessors(registration, asked_columns)
+            # The measure does not say how to merge, or the figure of some predecessor is lacking.
+            if merge is None or not share_by_predecessor or self._is_left_to_over(unit, link):
+                continue
+            predecessors = share_by_predecessor.keys()
+            # The origin, which an account cites, names the predecessors and the sources.
+            titles = [self.extracts[source].units[name] for source, name in predecessors]
+            description = word("links.merged").filled(
+                columns[sources[0]].title, Text.joined(", ", titles)
+            )
+            origin = word("links.origin").filled(description, self._labels(sources))
+            figures = [columns[source].values[name] for source, name in predecessors]
+            merged = merge_results(merge, figures, shares=list(share_by_predecessor.values()))
+            yield unit, self._linked_value(link, merged, origin)
+
+    def _check_counted_once(
+        self,
+        link: Link,
+        columns: Mapping[str, ResultColumn],
+        merged_units: Container[str],
+        counterparts_by_unit: Mapping[str, Sequence[_SourceUnit]],
+        path: PathKey,
+    ) -> None:
+        """Refuse a summed figure of which the *merged_units*, and a unit that goes on, take more than all."""
+        asked_columns = {
+            source: columns[source] for source in link.from_ if self._follows_mergers(source)
+        }
+        shares_by_giver: dict[_SourceUnit, dict[str, Fraction]] = {}
+        for unit, registration in self.units.items():
+            if unit in merged_units:
+                shares = self._shares_of_predecessors(registration, asked_columns)
+            elif link.over is None:  # with `over`, a unit sums up others on purpose
+                shares = dict.fromkeys(counterparts_by_unit.get(unit, ()), WHOLE_SHARE)
+            else:
+                continue
+            for giver, share in shares.items():
+                shares_by_giver.setdefault(giver, {})[unit] = share
+        for giver, takers in shares_by_giver.items():
+            if sum(takers.values()) > WHOLE_SHARE and any(unit in merged_units for unit in takers):
+                units = ", ".join(takers)
+                self.problems.add(
+                    COUNTED_TWICE, path, key=True, source=giver.source, name=giver.unit, units=units
+                )
+
+    def _is_left_to_over(self, unit: str, link: Link) -> bool:
+        """Say whether `over` combines the counterparts of a merged *unit*, in place of the measure's `merge`.
+
+        That is so if `match` lists them, or if the unit is found in several sources, or in one with `mergers: false`.
+        """
+        if not link.over:
+            return False
+        sources = self.shape.sources
+        if any(unit in sources[name].match for name in link.from_):
+            return True
+        found_in = [name for name in link.from_ if unit in self.counterparts[name]]
+        return len(found_in) > 1 or not all(map(self._follows_mergers, found_in))
+
+    def _shares_of_predecessors(
+        self, registration: Registration, columns: Mapping[str, ResultColumn]
+    ) -> dict[_SourceUnit, Fraction]:
+        """Return the units there of which a merged unit consists, each with the share of it that was taken over.
+
+        These are its own counterparts and its formers. The result is empty unless all have a value in *columns*.
+        """
+        unit = registration.unit
+        shares = {}
+        if undone("survivor-takes-merged-figures"):
+            # In a record from before that fix, a unit that existed there keeps just its own figure.
+            if any(unit in column.values for column in columns.values()):
+                return {}
+        else:
+            # The unit's own earlier self counts in full. It may lack a figure only if it had nothing to assess.
+            for source, column in columns.items():
+                for counterpart in self.counterparts[source].get(unit, ()):
+                    if counterpart in column.values:
+                        shares[_SourceUnit(source, counterpart)] = WHOLE_SHARE
+                    elif counterpart not in self.extracts[source].idle:
+                        return {}
+        # Each unit that was merged into it must be found in exactly one source.
+        for former in registration.merged_from:
+            candidates = []
+            for source, column in columns.items():
+                ids_there = self.successions[source].absorbed[unit]
+                if former in ids_there and ids_there[former] in column.values:
+                    candidates.append(_SourceUnit(source, ids_there[former]))
+            if len(candidates) != 1:  # no source has its figure, or several do
+                return {}
+            shares[candidates[0]] = registration.shares.get(former, WHOLE_SHARE)
+        return shares
+
+    def _has_only_a_part(self, unit: str, columns: Mapping[str, ResultColumn]) -> bool:
+        """Say whether the counterparts of *unit* leave out a unit that it absorbed, and no `match` says so."""
+        if not self.units[unit].merged_from or undone("links-follow-changes"):
+            return False
+        # An absorbed unit with nothing to assess had no figure to add.
+        return any(
+            (former in column.values or former not in self.extracts[source].idle)
+            and former not in self.counterparts[source].get(unit, ())
+            for source, column in columns.items()
+            if self._follows_mergers(source) and unit not in self.shape.sources[source].match
+            for former in self.successions[source].absorbed_by(unit)
+        )
+
+    def _labels(self, sources: Iterable[str]) -> Text:
+        """Return the titles by which an account cites these *sources*."""
+        labels = (
+            word("links.this_year") if self._is_own(name) else self.extracts[name].label
+            for name in sources
+        )
+        return Text.joined(", ", labels)
+
+    def _origin(self, link: Link, unit: str, counterparts: Sequence[_SourceUnit]) -> Text:
+        """Return the words that say which result of which *counterparts* and sources the value of *unit* is."""
+        # A sum over nobody has no counterpart, but its source still has the title of the result.
+        first = counterparts[0] if counterparts else _SourceUnit(link.from_[0], unit)
+        extract = self.extracts[first.source]
+        description = extract.columns[column_key(link)].title
+        if link.is_ is not None:
+            band = link.is_.written(unambiguous_text)
+            description = Text.same("{} {}").filled(description, band)
+        if link.over is not None:
+            description = word(f"links.over_{link.over}").filled(description, len(counterparts))
+        elif first.unit != unit:  # the result stands under another id, so that unit is named
+            description = Text.same("{}, {}").filled(extract.units[first.unit], description)
+        sources = dict.fromkeys(counterpart.source for counterpart in counterparts)
+        return word("links.origin").filled(description, self._labels(sources or [first.source]))
+
+    def _warn_of_unmatched(self, units: list[str], sources: Sequence[str], path: PathKey) -> None:
+        """Warn that *sources* have no result for *units*.
+
+        A unit is left out if `match` gives it an empty list, by which the user says that it has no counterpart.
+        """
+        matches = [self.shape.sources[source].match for source in sources]
+        units = [unit for unit in units if all(match.get(unit) != () for match in matches)]
+        if units:
+            self.problems.add(
+                NO_COUNTERPART,
+                path,
+                key=True,
+                units=abbreviated_list(units),
+                sources=", ".join(sources),
+            )

@@ -1,0 +1,221 @@
+"""Check what several cells say together, once every cell has been read."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator
+from fractions import Fraction
+
+from covenant_rules._common.diagnostics import Diagnostic, Span, diagnostic, stops_reading
+from covenant_rules._common.language import Text
+from covenant_rules._common.names import name_key
+from covenant_rules._engine.compiled.bloc import Bloc, Report
+from covenant_rules._engine.compiled.covenant import Content, Covenant
+from covenant_rules._engine.compiled.roster import roster_of
+from covenant_rules._engine.compiled.switches import id_at_period
+from covenant_rules._engine.model.terms import Stage
+from covenant_rules._engine.scoring.evidence import UnitEvidence, evidence_of
+from covenant_rules._engine.scoring.possible_points import limits_of_node, limits_of_stated
+from covenant_rules._load.reports.computed_values import check_bands, check_computed_values
+from covenant_rules._load.reports.drafts import TWO_BLOCS
+from covenant_rules._load.reports.failed_checks import faultless_units, may_fail
+from covenant_rules._load.reports.far_results import check_far_results
+from covenant_rules._load.reports.locating import Locate, keys_of
+from covenant_rules._load.reports.mergers import check_merged_values, check_predecessors
+from covenant_rules._load.reports.outliers import find_outliers
+from covenant_rules._load.tabular.cells import AGREED, NOT_APPLICABLE, STATED
+
+IMPOSSIBLE_POINTS = "E522"
+NO_BLOC = "E642"
+POINTS_BEYOND_RULES = "W645"
+UNUSED_FIGURES = "W646"
+EXCUSED_MARK = "W647"
+NO_POST = "W648"
+UNROUNDED_POINTS = "W665"
+CONTRADICTS_SOURCE = "E469"
+MAX_UNITS_NAMED = 10
+
+
+def check_reports(bloc: Bloc, locate: Locate, problems: list[Diagnostic]) -> None:
+    """Add to *problems* what is impossible, unlikely or without effect in the reports of *bloc*."""
+    problems.extend(_findings(bloc, locate))
+
+
+def _findings(bloc: Bloc, locate: Locate) -> Iterator[Diagnostic]:
+    """Yield the diagnostics of each single unit, and then those of the bloc as a whole."""
+    band_errors = list(check_bands(bloc, locate))
+    yield from band_errors
+    if stops_reading(band_errors):
+        return  # formulas have no value for such figures
+    units = _evidence_to_check(bloc)
+    merge_problems = [problem for unit in units for problem in check_merged_values(unit, locate)]
+    yield from merge_problems
+    if stops_reading(merge_problems):
+        return  # formulas have no value for such merged figures
+    for evidence in units:
+        # A quick look spares most units these two slow checks.
+        if may_fail(evidence):
+            yield from check_computed_values(evidence, locate)
+            yield from check_far_results(evidence, locate)
+        yield from _check_idle_periods(evidence, locate)
+        yield from _check_excused_jurors(evidence, locate)
+        yield from _check_post(evidence, locate)
+        yield from _check_stated(evidence, locate)
+        yield from _check_linked(evidence, locate)
+    if bloc.links.own is not None:  # units take figures from other units of this year
+        for stage in bloc.stages:
+            _, link_problems = bloc.links.own.settle(bloc, stage)
+            yield from link_problems
+    yield from _check_blocs(bloc, locate)
+    yield from check_predecessors(bloc, locate)
+    yield from find_outliers(bloc, locate)
+
+
+def _evidence_to_check(bloc: Bloc) -> list[UnitEvidence]:
+    """Return the evidence of each registered unit at each stage at which it or a predecessor reports.
+
+    Units of a large bloc that a quick look has found faultless are left out.
+    """
+    roster = roster_of(bloc)
+    faultless = {stage: faultless_units(bloc, stage) for stage in bloc.stages}
+    units_and_stages = dict.fromkeys(
+        (unit, report.stage)
+        for report in bloc.reports
+        for unit in (report.unit, *roster.successors.get(report.unit, ()))
+        if unit in roster.registrations and unit not in faultless[report.stage]
+    )
+    return [evidence_of(bloc, stage).of(unit) for unit, stage in units_and_stages]
+
+
+def _check_linked(evidence: UnitEvidence, locate: Locate) -> Iterator[Diagnostic]:
+    """Refuse a reported figure that a link takes from another year, if that gives another value or none yet."""
+    report = evidence.report
+    for measure, figure in evidence.linked.items():
+        if measure in report.values and report.values[measure] != figure.value.exact:
+            cell = locate(report.unit, report.stage, measure)
+            yield diagnostic(
+                CONTRADICTS_SOURCE, cell, measure=measure, unit=report.unit, origin=figure.origin
+            )
+
+
+def _first_cell(report: Report, locate: Locate) -> Span | None:
+    return next((locate(report.unit, report.stage, key) for key in keys_of(report)), None)
+
+
+def _check_stated(evidence: UnitEvidence, locate: Locate) -> Iterator[Diagnostic]:
+    """Check stated points against what the unit's figures allow, and agreed points against what the covenant does.
+
+    Also warn of points that escape the rounding.
+    """
+    report = evidence.report
+    has_uncounted_periods = bool(evidence.uncounted_period_suffixes)
+    if has_uncounted_periods and not evidence.participation.counted_periods:
+        return  # no period counts, so every range is 0..0; `_check_idle_periods` names the points
+    for name, points in report.stated.items():  # a name is like `1.2`, or `1.2@h1` for one period
+        if name.endswith(evidence.uncounted_period_suffixes):
+            continue  # `_check_idle_periods` names these
+        # A meeting may overrule the figures, so agreed points are held only against the criterion's own limits.
+        if name in report.agreed:
+            key = f"{AGREED}:{name}"
+            code = POINTS_BEYOND_RULES
+            limits = limits_of_node(evidence, name)
+        else:
+            key = f"{STATED}:{name}"
+            code = IMPOSSIBLE_POINTS
+            limits = limits_of_stated(evidence, name)
+        node = name.partition("@")[0]
+        if not limits.contains(points):
+            at = locate(report.unit, report.stage, key)
+            yield diagnostic(code, at, node=name, value=points, range=limits)
+        if escapes_rounding(points, node, evidence.shared_covenant):
+            at = locate(report.unit, report.stage, key)
+            decimals = evidence.shared_covenant.rounding.decimals
+            yield diagnostic(UNROUNDED_POINTS, at, node=name, unit=report.unit, decimals=decimals)
+
+
+def escapes_rounding(points: Fraction, node: str, covenant: Covenant) -> bool:
+    """Say whether the stated *points* of a node carry decimals into the ranking that earned points would lose."""
+    rounding = covenant.rounding
+    has_few_decimals = 10**rounding.decimals % points.denominator == 0
+    if rounding.at is Stage.TOTAL or has_few_decimals:
+        return False
+    if rounding.and_total and covenant.ranking.rounded:  # ranks compare a rounded total
+        return False
+    if rounding.at is Stage.CONTENT:  # the points of a criterion are rounded with its content
+        return isinstance(covenant.nodes[node], Content)
+    return True
+
+
+def _check_idle_periods(evidence: UnitEvidence, locate: Locate) -> Iterator[Diagnostic]:
+    """Warn once if a unit reports something for periods that do not count for it, such as a month of leave."""
+    # The keys of those periods have these endings, such as `@t3`.
+    uncounted_endings = evidence.uncounted_period_suffixes
+    if not uncounted_endings:
+        return
+    report = evidence.report
+    # An exemption is no unused figure: it may be why the period does not count.
+    unused = [
+        key
+        for key in keys_of(report)
+        if key.endswith(uncounted_endings) and not key.startswith(f"{NOT_APPLICABLE}:")
+    ]
+    endings = {key[key.index("@") :] for key in unused}
+    if report.stated and not evidence.participation.counted_periods:
+        # No period counts, so points for the whole year are unused too.
+        unused += [key for key in keys_of(report) if key.partition(":")[0] in (STATED, AGREED)]
+        endings = set(uncounted_endings)
+    if unused:
+        titles = [
+            period.title for period in evidence.shared_covenant.periods if period.mark in endings
+        ]
+        at = locate(report.unit, report.stage, unused[0])
+        periods = Text.joined(", ", titles)
+        yield diagnostic(UNUSED_FIGURES, at, unit=report.unit, measure=unused[0], periods=periods)
+
+
+def _check_excused_jurors(evidence: UnitEvidence, locate: Locate) -> Iterator[Diagnostic]:
+    """Warn of each mark by a juror who is absent, or who is the unit itself."""
+    report = evidence.report
+    for measure in evidence.shared_covenant.jurors:
+        for period in evidence.participation.counted_periods:
+            name = id_at_period(measure, period)
+            if name in report.values and evidence.is_excused_juror(measure, period):
+                at = locate(report.unit, report.stage, name)
+                yield diagnostic(EXCUSED_MARK, at, measure=name, unit=report.unit)
+
+
+def _check_post(evidence: UnitEvidence, locate: Locate) -> Iterator[Diagnostic]:
+    """Warn if a person's post is unknown in some period, although it decides which criteria apply."""
+    if evidence.participation.lacks_post:
+        report = evidence.report
+        nodes_by_post = evidence.shared_covenant.posts
+        posts = "; ".join(f"{post} ({', '.join(nodes)})" for post, nodes in nodes_by_post.items())
+        yield diagnostic(NO_POST, _first_cell(report, locate), unit=report.unit, posts=posts)
+
+
+def _check_blocs(bloc: Bloc, locate: Locate) -> Iterator[Diagnostic]:
+    """Where reports name the blocs that share one covenant, refuse a unit that is in two of them, or in none."""
+    roster = roster_of(bloc)
+    reports_with_bloc = [report for report in bloc.reports if report.bloc]
+    if not reports_with_bloc:
+        return
+    first_bloc_of: dict[str, str] = {}  # by unit: the registered one, or else the first reported
+    for report in reports_with_bloc:
+        name = report.bloc or ""
+        registration = roster.registrations.get(report.unit)
+        registered = registration.bloc if registration else None
+        first = first_bloc_of.setdefault(report.unit, registered or name)
+        if name_key(first) != name_key(name):
+            at = _first_cell(report, locate)
+            yield diagnostic(TWO_BLOCS, at, unit=report.unit, first=first, second=name)
+    # A unit without a bloc is a problem only if there are several that it could belong to.
+    first_report = reports_with_bloc[0]
+    evidence = evidence_of(bloc, first_report.stage)
+    if len(evidence.bloc_names) <= 1:
+        return
+    lacking = [
+        unit for unit in roster.without_bloc if not evidence.bloc_of(roster.registrations[unit])
+    ]
+    if lacking:
+        units = ", ".join(lacking[:MAX_UNITS_NAMED])
+        at = _first_cell(first_report, locate)
+        yield diagnostic(NO_BLOC, at, units=units, count=len(lacking))

@@ -1,0 +1,316 @@
+"""Decide the state of each criterion's review, and give the warnings that follow from it.
+
+A *fingerprint* is a hash of words and rule. As it is *written* in the file, a criterion may have a `review` with
+the fingerprints at which it was `read` by the import and `confirmed` by a person, and a reason why it is still `open`.
+A difference between words and rule is a *guess* if a person's confirmation ends it.
+"""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Mapping
+from enum import StrEnum
+from itertools import permutations
+from typing import Any
+
+from attrs import evolve, frozen
+
+from covenant_rules._common.diagnostics import OWN_HELP, Diagnostic, Span, diagnostic
+from covenant_rules._common.language import Text, word
+from covenant_rules._compiler.documents.problems import Document, PathKey, Problems
+from covenant_rules._engine.compiled.covenant import Covenant, Criterion
+from covenant_rules._engine.model.values import python_values
+from covenant_rules._load.rule_review.fingerprints import fingerprint, has_same_words
+from covenant_rules._load.rule_review.stated_numbers import (
+    changed_number,
+    contradicted_target,
+    has_printed_cells,
+    has_rule_in_title,
+    left_out_plan,
+    outdated_question,
+)
+from covenant_rules._load.rule_text.plans import PAYING_BY_SIZE
+
+WORDS_DIFFER = "W905"
+TO_BE_CONFIRMED = "W906"
+MAX_NAMED = 12
+_AMOUNT = re.compile(r"\d ?đ", re.IGNORECASE)  # “2 điểm” (2 points)
+
+
+class State(StrEnum):
+    """How far the rule of a criterion can be trusted."""
+
+    READ = "read"
+    OPEN = "open"  # to be confirmed
+    CONFIRMED = "confirmed"
+    ENTERED = "entered"  # a person enters the points
+
+
+@frozen
+class Verdict:
+    """The state of a criterion, how its words differ from its rule, and the doubts that keep it open."""
+
+    state: State
+    difference: Text | None = None
+    doubt: Text | None = None
+
+
+def verdict_on(criterion: Criterion, written: Mapping[str, Any], covenant: Covenant) -> Verdict:
+    """Decide whether a person still has to confirm *criterion*, and whether its rule differs from its words.
+
+    *written* are its values in the file, whose `review` tells what was imported or confirmed before.
+    """
+    review = written.get("review") or {}
+    current = fingerprint(written)
+    is_confirmed = review.get("confirmed") == current
+    is_as_imported = review.get("read") == current
+    doubt = _text(review.get("open"))
+    difference = None
+
+    # A rule that the import made from these very words is compared only where an earlier import misread them.
+    if is_as_imported and not is_confirmed and _may_be_read_by_clause(criterion):
+        from covenant_rules._load.rule_review.agreement import difference_from_whole_sentences  # noqa: PLC0415  (the grammar is slow to import)
+
+        difference = difference_from_whole_sentences(criterion, covenant)
+    elif not is_as_imported:
+        difference, new_doubt = _difference_and_doubt(
+            criterion, covenant, review, current, is_confirmed=is_confirmed
+        )
+        doubt = doubt or new_doubt
+
+    # One mistake is looked for even in imported rules: words that compare with a plan, over a rule that does not.
+    is_unreviewed = not (is_confirmed or doubt)
+    if _may_leave_out_plan(criterion, is_as_imported=is_as_imported, is_unreviewed=is_unreviewed):
+        difference = left_out_plan(criterion, covenant) or difference
+
+    if is_confirmed:  # a difference that a confirmation cannot end is still reported
+        return Verdict(State.CONFIRMED, difference)
+    if difference or doubt:
+        return Verdict(State.OPEN, difference, doubt)
+    return Verdict(State.ENTERED if _is_entered_by_person(criterion) else State.READ)
+
+
+def _difference_and_doubt(
+    criterion: Criterion,
+    covenant: Covenant,
+    review: Mapping[str, Any],
+    current: str,
+    *,
+    is_confirmed: bool,
+) -> tuple[Text | None, Text | None]:
+    """Return how the words of *criterion* differ from its rule, and why a person should look at it; each may be None.
+
+    *current* is its fingerprint today, and *review* holds those from when it was imported or confirmed.
+    """
+    difference, surely_agree = _difference(criterion, covenant, is_confirmed=is_confirmed)
+    earlier = [review[key] for key in ("read", "confirmed") if review.get(key)]
+    is_changed_since_review = bool(earlier) and not is_confirmed
+    if difference or surely_agree or not is_changed_since_review:
+        return difference, None
+    # No comparison tells whether words and rule still agree. If only the rule was changed, they probably do not.
+    if _has_words(criterion) and any(has_same_words(old, current) for old in earlier):
+        return word("rule_review.rule_changed"), None
+    return difference, word("rule_review.changed")
+
+
+def _may_be_read_by_clause(criterion: Criterion) -> bool:
+    """Say whether the words name several amounts, and a line for each case has a cap or a neighbour that counts once.
+
+    This quick look spares most covenants the slow import of the grammar.
+    """
+    if len(_AMOUNT.findall(criterion.wording or criterion.title.vi)) <= 1:
+        return False
+    return any(
+        line.rule.id == "core.per_case"
+        and other.effect is line.effect
+        and (line.at_most is not None or other.rule.id != line.rule.id)
+        for line, other in permutations(criterion.lines, 2)
+    )
+
+
+def _is_entered_by_person(criterion: Criterion) -> bool:
+    lines = list(criterion.lines)
+    return bool(lines) and all(line.rule.id == "core.graded" for line in lines)
+
+
+def _may_leave_out_plan(criterion: Criterion, *, is_as_imported: bool, is_unreviewed: bool) -> bool:
+    """Say whether to check for a plan that the words compare with, and the rule does not.
+
+    Earlier releases imported such rules as read. A rule that a person wrote is doubted only if it pays for the size
+    of a bare figure. A criterion *is_unreviewed* if it is neither confirmed nor open already.
+    """
+    rules = {line.rule.id for line in criterion.lines}
+    if "core.percentage" in rules:  # no confirmation makes it right to pay for a bare figure
+        return True
+    return is_unreviewed and (is_as_imported or not rules.isdisjoint(PAYING_BY_SIZE))
+
+
+def _has_words(criterion: Criterion) -> bool:
+    return bool(criterion.wording) or has_rule_in_title(criterion)
+
+
+def _difference(
+    criterion: Criterion, covenant: Covenant, *, is_confirmed: bool
+) -> tuple[Text | None, bool]:
+    """Return how the words differ from the rule, if they do, and whether they are proved to agree.
+
+    The surest way is to compile the words too, and compare the points that both give. Where that does not decide,
+    the numbers in the words are compared with those in the rule.
+    """
+    comparison = None
+    if criterion.wording:
+        from covenant_rules._load.rule_review.agreement import compare_with_words  # noqa: PLC0415  (the grammar is slow to import)
+
+        comparison = compare_with_words(criterion, covenant)
+    if comparison is not None and comparison.difference is None and comparison.is_complete:
+        # They agree. Only a measure's title or levels, which forms print, could still state an old amount.
+        return outdated_question(criterion, covenant), True
+    if comparison is not None and comparison.difference is not None:
+        # The comparison has read neither the title nor the cells of a table, which may hold more of the rule.
+        has_unread_words = has_rule_in_title(criterion) or has_printed_cells(
+            criterion.wording or ""
+        )
+        # Only where the words leave a choice does a person's confirmation outweigh our reading of them.
+        is_outweighed = is_confirmed and not comparison.is_certain
+        if not (has_unread_words or is_outweighed):
+            return comparison.difference, False
+
+    # A difference in the bare numbers is only a guess, so a person's confirmation ends it.
+    guess = None
+    # Where a person enters points for a table's list of amounts, the rule has only their maximum.
+    is_entered_list = _is_entered_by_person(criterion) and has_printed_cells(
+        criterion.wording or ""
+    )
+    if not (is_confirmed or is_entered_list):
+        guess = changed_number(criterion) or contradicted_target(criterion, covenant)
+    return guess or outdated_question(criterion, covenant), False
+
+
+def guessed_difference(criterion: Criterion, covenant: Covenant) -> Text | None:
+    """Return the difference between the words and the rule that a confirmation would end, or None."""
+    difference, _ = _difference(criterion, covenant, is_confirmed=False)
+    if difference is None:
+        return None
+    lasting, _ = _difference(criterion, covenant, is_confirmed=True)
+    return None if difference == lasting else difference
+
+
+def words_differ_warning(
+    span: Span, criterion_id: str, to_confirm: str, reason: Text, *, is_guess: bool
+) -> Diagnostic:
+    """Return the warning that a criterion's words give another rule.
+
+    A program confirms the rule with the fingerprint *to_confirm*. The help advises that only for a guess.
+    """
+    values: dict[str, Any] = {
+        "criterion": criterion_id,
+        "reason": reason,
+        "fingerprint": to_confirm,
+    }
+    if is_guess and span.sheet is not None:  # the covenant is a workbook
+        values[OWN_HELP] = word("rule_review.confirm_in_cells")
+    elif is_guess:
+        values[OWN_HELP] = word("rule_review.confirm_in_values").filled(to_confirm)
+    return diagnostic(WORDS_DIFFER, span, **values)
+
+
+def _text(value: str | Mapping[str, str] | None) -> Text | None:
+    if not value:
+        return None
+    if isinstance(value, str):
+        return Text.same(value)
+    return Text(vi=value.get("vi") or value["en"], en=value.get("en") or value["vi"])
+
+
+def review_rules(covenant: Covenant, document: Document, problems: Problems) -> Covenant:
+    """Check each criterion's rule against its words while a covenant is loaded, and add warnings to *problems*.
+
+    Return *covenant* with a caution on each criterion that is still to be confirmed, or whose words differ from its
+    rule. A criterion whose lines say all that its wording does is marked as such.
+    """
+    replacements = {}  # by id; of the three kinds below, the last that applies stays
+    open_rows: dict[str, PathKey] = {}
+    places = problems.places
+    measures = _written_at(document, ("measures",)) if ("measures",) in places.values else {}
+    for criterion in covenant.criteria:
+        path = places.nodes[criterion.id]
+        has_review = (*path, "review") in places.values
+        if not (has_review or _has_words(criterion)):  # there is nothing to compare its rule with
+            continue
+        written = _written_at(document, path)
+        verdict = verdict_on(criterion, written, covenant)
+        if _is_read_whole(criterion, written) or _has_typed_reading(written, measures):
+            replacements[criterion.id] = evolve(criterion, is_read_whole=True)
+        if verdict.state is State.OPEN and has_review:
+            open_rows[criterion.id] = (*path, "review")
+            replacements[criterion.id] = evolve(criterion, caution=word("rule_review.caution_open"))
+        if verdict.difference is not None:
+            span = places.of(places.path_of_first_key(path, "wording", "title"))
+            # The warning advises confirming only if that would end it, so try that out.
+            after_confirmation = verdict_on(criterion, _confirmed(written), covenant).difference
+            is_guess = verdict.difference != after_confirmation
+            problems.diagnostics.append(
+                words_differ_warning(
+                    span, criterion.id, fingerprint(written), verdict.difference, is_guess=is_guess
+                )
+            )
+            replacements[criterion.id] = evolve(
+                criterion, caution=word("rule_review.caution_differs")
+            )
+    if open_rows:
+        _warn_of_open_rows(open_rows, problems)
+    return _with_criteria(covenant, replacements) if replacements else covenant
+
+
+def _warn_of_open_rows(paths_by_id: Mapping[str, PathKey], problems: Problems) -> None:
+    """Add one warning for all criteria that are to be confirmed, at the first of them."""
+    ids = list(paths_by_id)
+    listed = ", ".join(ids[:MAX_NAMED])
+    if len(ids) > MAX_NAMED:
+        listed += ", …"
+    problems.add(TO_BE_CONFIRMED, paths_by_id[ids[0]], count=len(ids), criteria=listed)
+
+
+def _confirmed(written: Mapping[str, Any]) -> dict[str, Any]:
+    """Return a criterion's values as they would be after a person's confirmation."""
+    review = {**(written.get("review") or {}), "confirmed": fingerprint(written)}
+    return {**written, "review": review}
+
+
+def _is_read_whole(criterion: Criterion, written: Mapping[str, Any]) -> bool:
+    """Say whether the lines are still those of an import that left nothing to a person."""
+    review = written.get("review") or {}
+    if review.get("open") or review.get("read") != fingerprint(written):
+        return False
+    # `core.full` asks nothing, and with `core.graded` a person enters the points.
+    rules = {line.rule.id for line in criterion.lines} - {"core.full"}
+    return (
+        bool(rules)
+        and "core.graded" not in rules
+        and not has_printed_cells(criterion.wording or "")
+    )
+
+
+def _has_typed_reading(written: dict[str, Any], measures: Mapping[str, Any]) -> bool:
+    """Say whether the wording is just the sentences that were typed to make the rule."""
+    review = written.get("review") or {}
+    if not written.get("wording") or review.get("read") == fingerprint(written):
+        return False  # an import's words are the office's own
+    from covenant_rules._load.rule_review.typed_readings import only_repeats_rule  # noqa: PLC0415  (the grammar is slow to import)
+
+    return only_repeats_rule(written, measures)
+
+
+def _written_at(document: Document, path: PathKey) -> dict[str, Any]:
+    value: Any = document.value
+    for key in path:
+        value = value[key]
+    return dict(python_values(value) or {})
+
+
+def _with_criteria(covenant: Covenant, replacements: Mapping[str, Criterion]) -> Covenant:
+    contents = []
+    for content in covenant.contents:
+        criteria = (replacements.get(criterion.id, criterion) for criterion in content.criteria)
+        contents.append(evolve(content, criteria=tuple(criteria)))
+    return evolve(covenant, contents=tuple(contents))

@@ -1,0 +1,88 @@
+"""Write over a file in which somebody may have worked: that file is first moved aside by `Backups`.
+
+The Word and Excel files that the library writes bear the fixed date `DAY_ZERO`, which tells them from edited ones.
+"""
+
+from __future__ import annotations
+
+from pathlib import Path
+from zipfile import ZipFile
+
+from covenant_rules._common.atomic_write import DAY_ZERO, WriteError, write_atomically
+from covenant_rules._common.disk import Backups, mode_of
+
+FORMS_MOVED_ASIDE = "W572"
+
+_EDITABLE = (".docx", ".xlsx")
+_MAX_PROPERTIES = 100_000  # bytes
+_NEVER_MODIFIED = f">{DAY_ZERO:%Y-%m-%dT%H:%M:%SZ}</dcterms:modified>".encode()
+
+
+def write_document(path: Path, data: bytes, backups: Backups) -> None:
+    """Write a result or a paper. A Word or Excel file that was saved there by anybody else is kept.
+
+    Raises:
+        WriteError: the file cannot be written; an existing file is unchanged.
+    """
+    is_edited = path.suffix.lower() in _EDITABLE and not _is_as_written(path)
+    _write(path, data, backups if is_edited else None)
+
+
+def write_keeping_old(path: Path, data: bytes, backups: Backups) -> None:
+    """Write a file that people work in. Whatever else is in its place is kept.
+
+    Raises:
+        WriteError: the file cannot be written; an existing file is unchanged.
+    """
+    _write(path, data, backups)
+
+
+def write_over_form(path: Path, data: bytes, backups: Backups) -> None:
+    """Write a form. A file with entries in its place is kept.
+
+    Raises:
+        WriteError: the file cannot be written; an existing file is unchanged.
+    """
+    from covenant_rules._load.forms.stored_forms import stored_form  # noqa: PLC0415  (`score` reads no form)
+
+    _write(path, data, backups if stored_form(path).has_entries else None)
+
+
+def _write(path: Path, data: bytes, backups: Backups | None) -> None:
+    """Write *data* atomically. With *backups*, another file at *path* is moved aside, and its mode is kept."""
+    try:
+        if backups is None or not _would_be_lost(path, data):
+            write_atomically(path, data)
+            return
+        # The permissions are read before the old file is moved away, so that the new one gets the same.
+        mode = mode_of(path)
+        with backups.backing_up(path):
+            write_atomically(path, data, mode=mode)
+    except WriteError:  # it is an OSError too, but already names the file and the reason
+        raise
+    except OSError as error:
+        raise WriteError.of(path, error) from error
+
+
+def _would_be_lost(path: Path, data: bytes) -> bool:
+    """Say whether *path* holds anything but *data*. Only a link is replaced, not the file that it names."""
+    if path.is_symlink() or not path.is_file():
+        return False
+    size = path.stat().st_size
+    return size > 0 and (size != len(data) or path.read_bytes() != data)
+
+
+def _is_as_written(path: Path) -> bool:
+    """Say whether a Word or Excel file is still as the library wrote it.
+
+    Then each member of the archive, and its property `modified`, has `DAY_ZERO`. Every program that saves it
+    writes its own time.
+    """
+    if not path.is_file():
+        return False
+    try:
+        with ZipFile(path) as archive, archive.open("docProps/core.xml") as properties:
+            years = {entry.date_time[0] for entry in archive.infolist()}
+            return years == {DAY_ZERO.year} and _NEVER_MODIFIED in properties.read(_MAX_PROPERTIES)
+    except Exception:  # noqa: BLE001  (a damaged file may end in any error)
+        return False
