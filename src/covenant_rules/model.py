@@ -9,9 +9,9 @@ A field is a key of the YAML, with an underscore after a keyword (`with_`, `from
 Fraction(4, 1)
 """
 
+from importlib import import_module
 from typing import TYPE_CHECKING, NoReturn
 
-import covenant_rules
 from covenant_rules._engine.formula.quantity import Unit
 from covenant_rules._engine.formula.rounding import RoundingMode
 from covenant_rules._engine.model.awards import Awards, Election
@@ -166,7 +166,7 @@ __all__ = [
 def _missing_name(name: str) -> NoReturn:
     """Say where to find a name of the top-level package, such as `model.load`."""
     message = f"module {__name__!r} has no attribute {name!r}"
-    if name in covenant_rules.__all__:
+    if name in import_module("covenant_rules").__all__:
         message += f"; write `covenant_rules.{name}`"
     raise AttributeError(message)
 

@@ -77,8 +77,8 @@ from covenant_rules._frames.tasks.joined import folder_with_tasks, joined, lists
 from covenant_rules._frames.threads import Threads
 from covenant_rules._frames.workbooks.sheet_xml import LongSheet
 from covenant_rules._frames.workbooks.unit_table import UnitTable
-from covenant_rules._load.office_input import with_workbook
 from covenant_rules._load.readers.formats import SUFFIXES
+from covenant_rules._load.readers.xlsx_reader import with_workbook
 from covenant_rules._load.reports.consistency import NO_BLOC
 from covenant_rules._load.reports.likely_slips import SELF_SCORE_DIFFERS
 from covenant_rules._load.reports.special_rows import NO_REASON, SELF_SCORE_IS_NO_NUMBER

@@ -2,7 +2,7 @@
 
 Start at `loader.py`. `year_files.py` finds the files, `year_parts.py` parses them, and `compiled_definition.py`
 compiles them. `loading_phases.py` then adds the results of other years (`links/`), the awards, and the reports
-(`tabular/` reads their tables, and `reports/` checks their cells). Word and Excel go through `office_input.py`.
+(`tabular/` reads their tables, and `reports/` checks their cells).
 
 `next_year.py` starts the following year, with the other `next_` files. `conversion.py` turns the model into dicts or
 YAML and back, `json_schema.py` describes that YAML to editors, and `folder_search.py` finds many years in a folder.

@@ -30,7 +30,6 @@ from covenant_rules._engine.compiled.bloc import Registration, copy_with_digest
 from covenant_rules._engine.model import covenant as shapes
 from covenant_rules._engine.model.covenant import Registrations
 from covenant_rules._engine.rules.registry import Registry
-from covenant_rules._load import office_input
 from covenant_rules._load.changed_files import file_fingerprint
 from covenant_rules._load.definition_cache import DefinitionCache, refresh_rules, size_of
 from covenant_rules._load.moved_numbers import check_moved_in_file
@@ -299,14 +298,16 @@ def _compare_rules_with_wording(
 ) -> Covenant:
     """Return *covenant* after comparing its rules with the office's own words for them, if it has any."""
     places = problems.places
-    # The review needs the office tools, which are slow to import, so look first whether any criterion has such words.
+    # The review is slow to import, so look first whether any criterion has such words.
     for criterion in covenant.criteria:
         if (
             criterion.wording
             or re.search(r"\d ?(?:điểm|đ)\b", criterion.title.vi)  # such as "2 điểm" (2 points)
             or (*places.nodes[criterion.id], "review") in places.values  # it has the key `review`
         ):
-            return office_input.review_rules(covenant, document, problems)
+            from covenant_rules._load.rule_review.states import review_rules  # noqa: PLC0415  (slow to import)
+
+            return review_rules(covenant, document, problems)
     return covenant
 
 

@@ -30,7 +30,6 @@ from covenant_rules._engine.formula.typed_numbers import (
     has_percent_sign,
     with_sign_if_small,
 )
-from covenant_rules._load import office_input
 from covenant_rules._load.report_files import read_reports, report_files
 from covenant_rules._load.reports.absent_zeros import without_other_units
 from covenant_rules._load.reports.builder import attach_reports
@@ -138,7 +137,9 @@ def read_entries(
     filled = attach_reports(bloc, cells, problems)
     if carry and errors_among(problems):  # try it again as an outdated form
         problems = Findings()
-        filled, cells = office_input.carry_reports(bloc, source, problems)
+        from covenant_rules._load.carrying import carry_reports  # noqa: PLC0415  (slow to import)
+
+        filled, cells = carry_reports(bloc, source, problems)
     if errors := errors_among(problems):
         raise SpecError(errors)
     units = {report.unit for report in filled.reports}

@@ -15,7 +15,6 @@ from covenant_rules._common.diagnostics import CovenantError, Diagnostic, Span, 
 from covenant_rules._common.language import fold_for_search
 from covenant_rules._compiler.documents.in_memory import Given
 from covenant_rules._compiler.documents.problems import read_data
-from covenant_rules._load import office_input
 from covenant_rules._load.readers.formats import (
     PARQUET_MAGIC,
     SUFFIXES,
@@ -24,6 +23,7 @@ from covenant_rules._load.readers.formats import (
     read_grids,
     unknown_format_error,
 )
+from covenant_rules._load.reports.unread_zeros import SKIPPED_FILE, SKIPPED_FOLDER
 from covenant_rules._load.tabular.cells import UNIT, Cell
 from covenant_rules._load.tabular.frame_reader import (
     has_columns,
@@ -43,8 +43,6 @@ if TYPE_CHECKING:
     from covenant_rules._load.tabular.grid import Grid
 
 EMPTY_FOLDER = "E931"
-SKIPPED_FILE = "W620"
-SKIPPED_FOLDER = "W903"
 
 NAME = "reports"
 REPORTS_CSV = f"{NAME}.csv"
@@ -193,11 +191,14 @@ def read_form_or_scores(
     """Return the cells of a filled form, or else of scoring tables; None if the *grids* are neither."""
     is_office_file = any(grid.sheet for grid in grids)  # a workbook or a document
     if is_office_file and any(map(_has_mark_of_form, grids)):
-        answers = office_input.read_form(grids, bloc, problems)
-        if answers is not None:
-            return answers
+        from covenant_rules._load.forms import filled_forms, form_reader  # noqa: PLC0415  (slow to import)
+
+        if filled_forms.is_form(grids):
+            return form_reader.read_form(grids, bloc, problems)
     if any(map(_speaks_of_points, grids)):
-        return office_input.read_scoring_tables(grids, bloc, problems)
+        from covenant_rules._load.forms.scoring_table import read_scoring_tables  # noqa: PLC0415  (slow to import)
+
+        return read_scoring_tables(grids, bloc, problems)
     return None
 
 

@@ -38,7 +38,6 @@ from covenant_rules._compiler.missed_targets import is_new
 from covenant_rules._engine.model import covenant as shapes
 from covenant_rules._engine.model.covenant import Registrations
 from covenant_rules._engine.rules.ready import Kind, Ready
-from covenant_rules._load import office_input
 from covenant_rules._load.year_files import (
     AWARDS,
     COVENANT,
@@ -226,4 +225,6 @@ def open_workbook(files: Files, diagnostics: list[Diagnostic]) -> Files:
 def _workbook_parts(path: Path | Given, warnings: list[Diagnostic]) -> Mapping[str, Document]:
     """Return the parts in a workbook by the names of their YAML files, such as `awards.yaml`."""
     data = path.data if isinstance(path, Given) else read_data(path, str(path))
-    return office_input.read_covenant_workbook(data, str(path), warnings)
+    from covenant_rules._load.workbook.reader import read_bloc_workbook  # noqa: PLC0415  (slow to import)
+
+    return read_bloc_workbook(data, str(path), warnings)

@@ -1,6 +1,6 @@
 """The scorecard of each unit: its total, tie-breakers, vetoes and status.
 
-Each line's rule is a Python function, such as those of `_engine/rules/core.py`, which loading has turned into `line.formula`.
+Each line's rule is a Python function, such as those of `rules/core.py`, which loading has turned into `line.formula`.
 Lines add up to criteria, criteria to contents, and contents to the total, unless the
 covenant asks for a mean or the best. Penalties are subtracted, and the covenant's caps and rounding apply.
 

@@ -14,7 +14,7 @@ from collections.abc import Iterable
 import polars as pl
 
 from covenant_rules._frames.not_plain import FEWEST_ROWS, NotPlainError
-from covenant_rules._load import office_input
+from covenant_rules._load.readers.xlsx_reader import Workbook
 from covenant_rules._load.tabular.grid import Grid
 from covenant_rules._load.tabular.limits import MAX_CELLS, MAX_ROWS
 
@@ -43,7 +43,7 @@ class LongSheet:
         grids: the same for all worksheets; the others are read whole.
     """
 
-    def __init__(self, book: "office_input.Workbook") -> None:
+    def __init__(self, book: Workbook) -> None:
         """Cut the worksheet into rows and cells, and let the ordinary reader read all but its later rows."""
         self.book = book
         self._part = _largest_worksheet(book)
@@ -85,14 +85,14 @@ class LongSheet:
         return [columns.get(number, empty_column) for number in range(1, max(columns) + 1)]
 
 
-def _largest_worksheet(book: "office_input.Workbook") -> str:
+def _largest_worksheet(book: Workbook) -> str:
     """Return its name in the zip file, such as `xl/worksheets/sheet1.xml`."""
     parts = book.package.archive.infolist()
     worksheets = [part for part in parts if "/worksheets/" in part.filename]
     return max(worksheets, key=lambda part: part.file_size).filename
 
 
-def _cut_into_rows(book: "office_input.Workbook", part: str) -> tuple[bytes, pl.Series, bytes]:
+def _cut_into_rows(book: Workbook, part: str) -> tuple[bytes, pl.Series, bytes]:
     """Return what precedes the rows of a *part*, each row such as `7" ht="30">…</row>`, and what follows."""
     top, *rows = _within_limits(book.package.archive.read(part)).split(_ROW_START, MAX_ROWS)
     if len(rows) < FEWEST_ROWS or not re.fullmatch(_USUAL_TOP, top):

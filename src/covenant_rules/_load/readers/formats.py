@@ -7,7 +7,6 @@ from typing import Any
 
 from covenant_rules._common.diagnostics import ReportError, Span, diagnostic
 from covenant_rules._common.language import word
-from covenant_rules._load import office_input
 from covenant_rules._load.tabular.frame_reader import parquet_table, read_arrow
 from covenant_rules._load.tabular.grid import Grid
 
@@ -31,9 +30,11 @@ def read_grids(data: bytes, file_name: str) -> tuple[Grid, ...]:
         ReportError: the file is of another kind, damaged, protected, or too large.
     """
     if data.startswith(_ZIP_MAGIC):
-        return office_input.read_zipped(data, file_name)
+        return _read_zipped(data, file_name)
     if data.startswith(_XLS_MAGIC):
-        return office_input.read_xls(data, file_name)
+        from covenant_rules._load.readers.xls_reader import read_old_workbook  # noqa: PLC0415  (slow to import)
+
+        return read_old_workbook(data, file_name)
     if data.startswith(PARQUET_MAGIC):
         return (read_arrow(parquet_table(data, file_name), file_name),)
     if PurePath(file_name).suffix.lower() in _NEVER_TEXT:
@@ -45,6 +46,18 @@ def read_grids(data: bytes, file_name: str) -> tuple[Grid, ...]:
     from covenant_rules._load.tabular.csv_reader import read_csv  # noqa: PLC0415  (rows of a program need no file)
 
     return (read_csv(data, file_name),)
+
+
+def _read_zipped(data: bytes, file_name: str) -> tuple[Grid, ...]:
+    """Return the tables of an ods, docx or xlsx file, told apart by its entries; diagnostics call it *file_name*."""
+    from covenant_rules._load.readers import docx_reader, ods_reader, ooxml, xlsx_reader  # noqa: PLC0415  (slow to import)
+
+    members = ooxml.read_package(data, file_name, lambda package: package.archive.namelist())
+    if "content.xml" in members:
+        return ods_reader.read_open_document(data, file_name)
+    if any(member.startswith("word/") for member in members):
+        return docx_reader.read_document(data, file_name)
+    return xlsx_reader.read_workbook(data, file_name)
 
 
 def is_csv(data: bytes, file_name: str) -> bool:

@@ -15,13 +15,15 @@ from covenant_rules._engine.compiled.switches import id_at_period
 from covenant_rules._engine.model.terms import Unknown
 from covenant_rules._engine.scoring.evidence import evidence_of
 from covenant_rules._engine.scoring.gaps import live_lines
-from covenant_rules._load.report_files import SKIPPED_FILE, SKIPPED_FOLDER
 from covenant_rules._load.reports.drafts import Draft, Drafts
 from covenant_rules._load.reports.likely_slips import SIMILAR_STAGES
 from covenant_rules._load.tabular.cells import DEFAULT_STAGE, Cell, Origin, row_by_row
 from covenant_rules._load.tabular.row_facts import BLANK_STAGE
 from covenant_rules._load.tabular.vocabulary import Vocabulary
 from covenant_rules._load.tabular.zero_figures import UNREAD_AS_ZERO, as_refusal, first_zero_key
+
+SKIPPED_FILE = "W620"
+SKIPPED_FOLDER = "W903"
 
 
 class UnreadZeros:

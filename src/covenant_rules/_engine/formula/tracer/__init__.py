@@ -1,7 +1,7 @@
 """Turns a rule's Python function into a formula. Whoever only computes with formulas can skip this package.
 
 To *trace* a function is to call it on *symbols*, which build a formula where numbers would compute. It is called
-once for each *path* through its branches. `Reader` in `_engine/formula/reading.py` leads these steps; start at `tracing.py`.
+once for each *path* through its branches. `Reader` in `../reading.py` leads these steps; start at `tracing.py`.
 
 1. `copying.py` makes an exact copy of the function, which `source.py` compiles anew. The copy gets the numbers of
    `written.py` and `floats.py`, and the functions of `stand_ins.py` and `called_rules.py`.
