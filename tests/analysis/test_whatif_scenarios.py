@@ -9,7 +9,7 @@ from textwrap import dedent
 
 import pyarrow as pa
 import pytest
-from tests.scoring import years
+from tests.engine.scoring import years
 
 import covenant_rules as cr
 from covenant_rules._analysis.whatif import Assumption, Draws, steps, what_if

@@ -1,7 +1,7 @@
 """What a copy takes from its original, and a slot from its content."""
 
 import pytest
-from tests.scoring.years import COUNT, covenant, criterion, score, totals
+from tests.engine.scoring.years import COUNT, covenant, criterion, score, totals
 
 
 def copy_reading(**new_names):

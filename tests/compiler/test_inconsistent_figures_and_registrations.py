@@ -1,7 +1,7 @@
 """Figures and registrations that do not fit together are named; their sound twins pass in silence."""
 
 import pytest
-from tests.scoring.years import (
+from tests.engine.scoring.years import (
     COUNT,
     PERCENT,
     TWO_MONTHS,

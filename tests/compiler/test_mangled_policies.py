@@ -9,7 +9,7 @@ from random import Random
 
 import pytest
 from attrs import evolve
-from tests.awards.blocs import bloc
+from tests.engine.awards.blocs import bloc
 
 from covenant_rules._common.diagnostics import CovenantError
 from covenant_rules._compiler.documents.problems import Problems

@@ -7,7 +7,7 @@ from typing import Any
 
 import polars as pl
 import pytest
-from tests.compiled.schools import COUNT, PUPILS, REGISTRY, covenant
+from tests.engine.compiled.schools import COUNT, PUPILS, REGISTRY, covenant
 from tests.support.refusals import opened
 
 import covenant_rules as cr

@@ -183,7 +183,7 @@ def test_a_floor_does_not_hold_for_a_ceiling(route, better, expected):
 
 
 def test_a_ceiling_of_zero_recorded_by_0_6_needs_no_correction():
-    verification = cr.verify((Path(__file__).parents[1] / "compat/ceiling-of-zero.json").read_bytes())
+    verification = cr.verify((Path(__file__).parents[1] / "records/history/ceiling-of-zero.json").read_bytes())
     assert (verification.corrections, verification.standings["a"].total) == ((), 100)
 
 

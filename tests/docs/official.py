@@ -8,7 +8,7 @@ import re
 from datetime import datetime
 
 import openpyxl
-from tests.office.forms import person
+from tests.load.forms import person
 
 from covenant_rules._common.language import id_of
 

@@ -6,7 +6,7 @@ It needs Playwright, Chromium and the font Noto Sans, which Debian has in fonts-
 import shutil
 
 from playwright.sync_api import sync_playwright
-from tests.output.conftest import FLAGS, NAMES
+from tests.office.output.conftest import FLAGS, NAMES
 
 import covenant_rules as cr
 

@@ -6,7 +6,7 @@ import re
 from pathlib import Path
 
 import pytest
-from tests.awards.blocs import bloc, with_policy
+from tests.engine.awards.blocs import bloc, with_policy
 
 from covenant_rules._engine.awards.conclude import conclude
 from covenant_rules._engine.scoring.score import score

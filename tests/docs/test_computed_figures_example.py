@@ -5,7 +5,7 @@ from pathlib import Path
 
 import pytest
 import yaml
-from tests.compiled.schools import covenant
+from tests.engine.compiled.schools import covenant
 
 import covenant_rules as cr
 

@@ -136,7 +136,7 @@ def office_tables(suffix: str) -> Sequence[Folder]:
     from tests.support import office
 
     writers = {"csv": office.as_csv, "xlsx": office.as_xlsx, "ods": office.as_ods, "docx": office.as_docx}
-    files = [path.read_bytes() for path in (SPECS.parent / "tests/files/tabular").glob(f"saved.{suffix}")]
+    files = [path.read_bytes() for path in (SPECS.parent / "tests/load/tabular").glob(f"saved.{suffix}")]
     if suffix in writers:
         for draw in map(Random, range(6)):
             header, rows = office.draw_table(office.draw_figures(draw), draw)

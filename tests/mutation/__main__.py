@@ -21,15 +21,21 @@ from tests.mutation.judge import KEPT, LOOPED, LOST, NOTICED, SURVIVED, UNREACHE
 
 # Each part of the library, with the tests that are about it.
 TESTS = {
-    "scoring": ("tests/scoring", "tests/compiled", "tests/compiler"),
-    "wording": ("tests/wording", "tests/account"),
-    "advice": ("tests/advice",),
-    "account": ("tests/account",),
-    "awards": ("tests/awards",),
-    "formula": ("tests/formula",),
-    "formula.tracer": ("tests/formula",),
-    "model": ("tests/model", "tests/compiled", "tests/compiler", "tests/scoring", "tests/awards"),
-    "compiled": ("tests/compiled", "tests/compiler", "tests/scoring", "tests/awards"),
+    "scoring": ("tests/engine/scoring", "tests/engine/compiled", "tests/compiler"),
+    "wording": ("tests/explain/rules", "tests/explain/account"),
+    "advice": ("tests/explain/advice",),
+    "account": ("tests/explain/account",),
+    "awards": ("tests/engine/awards",),
+    "formula": ("tests/engine/formula",),
+    "formula.tracer": ("tests/engine/formula",),
+    "model": (
+        "tests/engine/model",
+        "tests/engine/compiled",
+        "tests/compiler",
+        "tests/engine/scoring",
+        "tests/engine/awards",
+    ),
+    "compiled": ("tests/engine/compiled", "tests/compiler", "tests/engine/scoring", "tests/engine/awards"),
     "records": ("tests/records",),
 }
 REASONS = Path(__file__).with_name("equivalent")  # a folder, a file for each part of the library

@@ -11,7 +11,7 @@ import docx
 import openpyxl
 import pytest
 from attrs import evolve
-from tests.office.forms import sheet
+from tests.load.forms import sheet
 
 from covenant_rules._common.language import Text
 from covenant_rules._engine.scoring.score import score

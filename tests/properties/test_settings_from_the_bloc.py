@@ -2,7 +2,7 @@
 
 import polars as pl
 import pytest
-from tests.columns.frames import expected, got, same
+from tests.frames.frames import expected, got, same
 from tests.support.years import core
 
 import covenant_rules as cr

@@ -6,8 +6,8 @@ from typing import Annotated
 
 import pytest
 from attrs import evolve
+from tests.engine.scoring import years
 from tests.records.years import SHEET, TRIAL, UNITS, in_format_1
-from tests.scoring import years
 from tests.support.folders import write as write_bloc
 
 import covenant_rules as cr

@@ -69,11 +69,11 @@ def test_public_names():
 def test_no_float_in_the_arithmetic():
     """No module writes a float literal, but those with proved errors, that measure a PDF, or that read or stand in for floats."""
     allowed = (
-        "columns/exact/estimates.py",
-        "columns/reading/computed_figures.py",
-        "office/readers/pdf_text.py",
-        "office/readers/pdf_letters.py",
-        "formula/tracer/stand_ins.py",
+        "_frames/exact/estimates.py",
+        "_frames/reading/computed_figures.py",
+        "_load/readers/pdf_text.py",
+        "_load/readers/pdf_letters.py",
+        "_engine/formula/tracer/stand_ins.py",
     )
     floats = [
         f"{name_of(path)}:{node.lineno}"

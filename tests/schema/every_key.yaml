@@ -1,4 +1,4 @@
-# A policy that uses every key of awards.yaml and every kind of condition, on the bloc of tests/office/forms/sheet.py.
+# A policy that uses every key of awards.yaml and every kind of condition, on the bloc of tests/load/forms/sheet.py.
 covenant: vi-du
 compare: rounded
 source: văn bản

@@ -6,7 +6,7 @@ from fractions import Fraction
 
 from hypothesis import strategies as st
 
-UNITS = ("so-noi-vu", "so-tai-chinh")  # those of the bloc of tests.office.forms.sheet
+UNITS = ("so-noi-vu", "so-tai-chinh")  # those of the bloc of tests.load.forms.sheet
 TITLE = {"vi": "Tên", "en": "Title"}
 
 ids = st.sampled_from(["a", "b", "co", "bang-khen", *UNITS])

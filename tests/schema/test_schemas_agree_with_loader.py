@@ -16,7 +16,7 @@ import pytest
 from hypothesis import HealthCheck, given, settings
 from hypothesis import strategies as st
 from jsonschema import Draft202012Validator
-from tests.office.forms import sheet
+from tests.load.forms import sheet
 from tests.properties import writing
 from tests.properties.effort import examples
 from tests.support import strategies

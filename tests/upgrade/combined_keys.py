@@ -1,6 +1,6 @@
 """Years in which 0.17.0 dropped a key that stood inside or beside another, and neighbours that it scored rightly."""
 
-from tests.scoring.years import COUNT, PERCENT, covenant, criterion, share
+from tests.engine.scoring.years import COUNT, PERCENT, covenant, criterion, share
 
 HEADER = ["unit", "measure", "value", "note"]
 

@@ -1,6 +1,6 @@
 """Years that 0.18.0 to 0.21.0 scored wrongly, most for entered points or exemptions, and their right neighbours."""
 
-from tests.scoring.years import TWO_MONTHS, covenant, criterion
+from tests.engine.scoring.years import TWO_MONTHS, covenant, criterion
 from tests.upgrade.combined_keys import year
 
 ENTERED = "entered-points-keep-caps"

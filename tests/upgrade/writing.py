@@ -109,7 +109,7 @@ def _chosen(ways_by_definition, words, one_in, seed):
 
 def _write_recorded(release, folder):
     """Write and yield the years by whose records *release* shows each later correction, but for linked ones."""
-    for path in sorted((releases.ROOT / "tests/compat/corrections").glob("*.json")):
+    for path in sorted((releases.ROOT / "tests/records/history/corrections").glob("*.json")):
         parts = read(path.read_bytes(), path.name).parts
         if parts.get("semantics") == str(releases.RELEASES[release]) and "sources" not in parts:
             year = folder / f"recorded-{path.stem}" / routes.YEAR

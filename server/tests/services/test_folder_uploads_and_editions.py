@@ -81,7 +81,7 @@ def test_a_correction_of_final_is_taken(database, folder):
 
 def test_a_linked_record_keeps_the_results_that_were_decided_until_it_is_replaced(database, folder):
     """0.18.0 gave its unit 29 points, which are 25 under today's cap."""
-    shutil.copy(ROOT / "tests/compat/corrections/entered-points-keep-caps.json", folder / "old.json")
+    shutil.copy(ROOT / "tests/records/history/corrections/entered-points-keep-caps.json", folder / "old.json")
     links = "sources: {old: {path: old.json, match: {xa-a: a}}}\nfigures: {rate: {from: old, take: points, default: 0}}"
     (folder / "links.yaml").write_text(links, "utf-8")
     (folder / "reports.csv").write_text("unit,trees,plan\nxa-a,1500,yes", "utf-8")

@@ -11,8 +11,8 @@ import attrs
 import docx
 import pytest
 import yaml
-from tests.output.reading import word_text
-from tests.output.small_year import per_case, small_year
+from tests.office.output.reading import word_text
+from tests.office.output.small_year import per_case, small_year
 from tests.properties import post_years
 from tests.properties.effort import examples
 from tests.properties.key_changes import REMOVED, all_changes, changed, paper

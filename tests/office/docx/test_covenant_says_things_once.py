@@ -5,7 +5,7 @@ from pathlib import Path
 
 import pytest
 from attrs import evolve
-from tests.output.reading import word_text
+from tests.office.output.reading import word_text
 
 import covenant_rules as cr
 from covenant_rules import model

@@ -11,7 +11,7 @@ import pytest
 from rich.console import Console
 from tests.office.docx import five_districts
 from tests.office.docx.five_districts import NAMES, plan
-from tests.output.reading import word_tables, word_text
+from tests.office.output.reading import word_tables, word_text
 from tests.support.years import load_without_lints, year_of
 
 import covenant_rules as cr

@@ -12,7 +12,7 @@ import openpyxl
 import pytest
 from attrs import evolve
 from benchmarks.sizes import write_officials
-from tests.output.reading import word_tables, word_text, worksheets
+from tests.office.output.reading import word_tables, word_text, worksheets
 
 import covenant_rules as cr
 from covenant_rules._office.cli import run

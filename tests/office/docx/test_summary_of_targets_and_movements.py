@@ -6,7 +6,7 @@ import docx
 import pytest
 from attrs import evolve
 from tests.office.docx.provinces import DRIVE, INCOME, bloc, indicator, prose, report, summary
-from tests.output.reading import word_tables
+from tests.office.output.reading import word_tables
 
 import covenant_rules as cr
 from covenant_rules import model

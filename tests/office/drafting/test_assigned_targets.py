@@ -7,11 +7,11 @@ from fractions import Fraction
 
 import openpyxl
 import pytest
+from tests.load.forms import person
+from tests.load.rule_review.review_worksheet import Workbook
+from tests.load.rule_text.drawn_rules import CORE
+from tests.load.rule_text.targets import points
 from tests.office.drafting.tables import as_csv
-from tests.office.forms import person
-from tests.office.rule_review.review_worksheet import Workbook
-from tests.office.rule_text.drawn_rules import CORE
-from tests.office.rule_text.targets import points
 
 import covenant_rules as cr
 from covenant_rules._load.rule_review.fingerprints import fingerprint

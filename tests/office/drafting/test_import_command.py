@@ -11,8 +11,8 @@ import pytest
 import xlsxwriter
 from attrs import evolve
 from tests.docs.pages import DOCS, Reader, blocks
+from tests.load.forms import person
 from tests.office.drafting import tables
-from tests.office.forms import person
 from tests.support.shared import shared_file
 
 from covenant_rules._engine.compiled.covenant import Effect

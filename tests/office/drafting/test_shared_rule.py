@@ -9,8 +9,8 @@ from fractions import Fraction
 import docx
 import openpyxl
 import pytest
-from tests.office.rule_review.review_worksheet import Workbook
-from tests.office.rule_text.drawn_rules import CORE
+from tests.load.rule_review.review_worksheet import Workbook
+from tests.load.rule_text.drawn_rules import CORE
 
 import covenant_rules as cr
 from covenant_rules._load.rule_text.typed import scored_criteria

@@ -7,10 +7,10 @@ from io import BytesIO
 import openpyxl
 import pytest
 from docx import Document
+from tests.load.rule_review.review_worksheet import Workbook
+from tests.load.rule_text.drawn_rules import CORE
+from tests.load.rule_text.worded import imported, totals
 from tests.office.drafting.tables import as_docx, rows_of
-from tests.office.rule_review.review_worksheet import Workbook
-from tests.office.rule_text.drawn_rules import CORE
-from tests.office.rule_text.worded import imported, totals
 from tests.support.refusals import load_as_read
 from tests.support.shared import shared_file
 

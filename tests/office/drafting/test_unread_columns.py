@@ -1,8 +1,8 @@
 """A column of rules is read or named, whatever its header. The tables are made up."""
 
 import pytest
+from tests.load.rule_text.worded import totals
 from tests.office.drafting.tables import as_csv
-from tests.office.rule_text.worded import totals
 
 import covenant_rules as cr
 
