@@ -15,6 +15,7 @@ from itertools import groupby
 from pathlib import Path
 from tempfile import TemporaryDirectory
 
+import corrections_page
 import key_tables
 import yaml
 from tests.support.diagnostic_cases import CASES
@@ -57,6 +58,7 @@ def write(folder: Path) -> None:
         names = "\n".join(tables.get(kind, links))
         text = f"# {title}\n\n{names}\n"
         (folder / kind / "index.md").write_text(text, encoding="utf-8")
+    (folder / "corrections.md").write_text(corrections_page.page(), encoding="utf-8")
 
 
 def _titles_table(sector: cr.Text, entries: Mapping[str, Rule | Ready]) -> str:
