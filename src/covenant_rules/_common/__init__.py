@@ -1,4 +1,4 @@
-"""Text in two languages, names, numbers as text, and diagnostics; also the small helpers that all layers use.
+"""What every layer uses: text in two languages, diagnostics, names, caches and safe writing. It knows no covenant.
 
 Start at `language.py`, which has `Text` and reads `catalogue/`. That folder holds every text for people, in one TOML
 file for each topic. A *word* is one of its entries, which may be a whole sentence with placeholders.
@@ -8,5 +8,6 @@ their placeholders, and its `span` is its location. `diagnostic_order.py` sorts 
 and `warning_log.py` logs them.
 
 `names.py`, `unit_names.py` and `stages.py` match names however they were typed, and `suggestions.py` finds the nearest.
-`semantics.py` lets the records of earlier releases verify.
+`semantics.py` and `refusals.py` let the records of earlier releases verify. `memo.py` keeps a cache on a value,
+`frozen.py` has immutable dicts and lists, and `atomic_write.py` writes a file whole or not at all.
 """

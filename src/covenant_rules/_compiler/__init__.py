@@ -1,7 +1,7 @@
 """The compiler: it turns the model into a compiled covenant with proved formulas, or into diagnostics.
 
 Start at `covenant/builder.py`. `documents/` parses YAML or a program's values, and `structuring.py` reads them into the
-classes of `model`. `covenant/` then compiles the covenant and the registrations, and `policy/` the awards.
+classes of `_engine/model/`. `covenant/` then compiles the covenant and the registrations, and `policy/` the awards.
 
 `target_check.py` warns of the unlikely targets that `target_doubts.py` and `thresholds.py` recognise. For programs,
 `listed_criteria.py` and `lone_criterion.py` build a covenant around criteria, and `implied_measures.py` its measures.

@@ -1,4 +1,4 @@
-"""Columns: a covenant scored for many units at a time, exactly, since scoring a million one by one is too slow.
+"""Data frames and large files, scored exactly and by columns, since scoring a million units one by one is too slow.
 
 Start at `batch.py`. It takes a table through these packages, each of which has its own map and terms:
 

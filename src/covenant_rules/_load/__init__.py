@@ -1,8 +1,17 @@
 """Load a bloc-year from people's files or a program's values, or give every diagnostic at once.
 
 Start at `loader.py`. `year_files.py` finds the files, `year_parts.py` parses them, and `compiled_definition.py`
-compiles them. `loading_phases.py` then adds the results of other years (`links/`), the awards, and the reports
-(`tabular/` reads their tables, and `reports/` checks their cells).
+has `_compiler/` compile them. `loading_phases.py` then adds the results of other years, the awards and the reports.
+
+- Reports: `report_files.py` opens whatever they come in. `readers/` turns a file into grids, `tabular/` turns a grid
+  into cells, and `reports/` checks the cells. `forms/` reads Excel forms and filled scoring tables, whose columns and
+  rows `scoring_tables/` finds.
+- A covenant in Excel: `workbook/` reads it. `rule_text/` reads rules in words, and `rule_review/` checks that a
+  criterion's words and its rule agree.
+- Other years: `links/`.
+
+`entries.py` turns what was typed into rows that a program can store, and `reports_csv.py` writes reports as a record
+holds them. `carrying.py` takes the answers of outdated forms over to today's rows.
 
 `next_year.py` starts the following year, with the other `next_` files. `conversion.py` turns the model into dicts or
 YAML and back, `json_schema.py` describes that YAML to editors, and `folder_search.py` finds many years in a folder.

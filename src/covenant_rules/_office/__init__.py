@@ -1,8 +1,12 @@
-"""The office tools: Word, Excel and PDF files, rules in prose, and the drafting of a covenant from a table.
+"""The tools of an office: the command, Word, Excel, HTML, the terminal, and the drafting of a covenant from a table.
 
-- `readers/` turns a file into grids of cells, and `scoring_tables/` finds an office's scoring table among them.
-- `drafting/` makes a covenant of a blank table. `forms/` reads reports from a filled table or an Excel form.
-- `covenant_xlsx/` reads a year's workbook. `xlsx/` writes it, and the forms and results in Excel.
-- `rule_text/` reads rules in words, and `rule_review/` checks that a criterion's words and its rule agree.
-- `papers.py` chooses the papers of a year, `docx/` writes them, and `backups.py` moves edited files aside.
+Only this package imports what writes those formats, which comes with the extra `office`. No other package imports it.
+Start at `cli/app.py` for a command, at `formats.py` for a format of results, and at `papers.py` for a year's papers.
+
+- `docx/`, `xlsx/`, `html/`, `terminal/` and `data/` each write one kind of output. `narrative/` has the sentences
+  that they share.
+- `drafting/` makes a covenant of an office's blank scoring table.
+- `file_names.py` names the files that are written, and `backups.py` moves edited ones aside.
+
+What reads such files is in `_load/`.
 """

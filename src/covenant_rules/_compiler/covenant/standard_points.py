@@ -47,7 +47,7 @@ _Parent = TypeVar("_Parent", Covenant, Content)
 
 
 def with_standards_of_posts(covenant: Covenant) -> Covenant:
-    """Return *covenant* with the surplus of each content and its share in the total; see `compiled/posts.py`."""
+    """Return *covenant* with each content's surplus and share in the total; see `_engine/compiled/posts.py`."""
     if undone("standard-of-the-post"):
         return covenant
     fullest = max(_covenants_by_post(covenant), key=_standard_of_total)

@@ -7,8 +7,8 @@ Start at `conclude.py`, which decides each class and award in four steps:
 3. `selection.py` fills those places.
 4. `reasons.py` gives each unit or person a verdict with its reasons.
 
-`surprises.py` warns of outcomes that a bloc seldom means. `words.py` turns a condition into a phrase, and `clauses.py`
-into a clause. `terms.py` words the rules for the covenant to sign, and `titled.py` puts titles in place of ids.
+`surprises.py` warns of outcomes that a bloc seldom means. `words.py` turns a condition into a phrase, and
+`_explain/awards/` makes the sentences of papers from such phrases.
 
 - The *policy* is the loaded `awards.yaml`, and a *rule* is one of its classes or awards.
 - An *entrant* is a unit or a person. While figures are missing, a set of them has two sizes: those *sure* to be in it,

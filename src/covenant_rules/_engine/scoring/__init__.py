@@ -9,7 +9,7 @@ Start at `score.py`, which scores a bloc in these steps:
 5. `ranking.py` ranks and breaks ties, and `standing.py` holds the results.
 
 `assessment.py` alone says which standard points apply to a unit after exemptions, by the formulas of `standards.py`.
-It imports `compiled` and the layers below. Only `Result.ledger` and `Scorecard._repr_html_` reach up to `account`.
+The package imports `compiled` and the layers below. Only a result that shows itself reaches up to `_explain/`.
 
 - A *node* of a covenant is a content or a criterion. Its `Parts` are the formulas of its award (what its scoring lines
   earn), bonus, penalty and points. Its `not_applicable` says what an exemption does, or is None if none is allowed.

@@ -1,4 +1,4 @@
-"""The clauses of each rule of `core.py`, from which its words and its working are printed.
+"""The clauses of each rule of `_engine/rules/core.py`, from which its words and its working are printed.
 
 A function has the name and the parameters of its rule. A test compares the two at the edges of their figures.
 A parameter is a node of a formula: a `Constant` where the covenant fixes it, and else a symbol with its limits.

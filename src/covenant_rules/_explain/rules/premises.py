@@ -1,6 +1,6 @@
 """What follows from a premise: which cases can still occur, and which values a formula can still take.
 
-Unlike `formula.facts`, this knows the decimals of the covenant's measures: a count above 0 is at least 1.
+Unlike `_engine/formula/facts.py`, this knows the decimals of the measures: a count above 0 is at least 1.
 """
 
 from __future__ import annotations

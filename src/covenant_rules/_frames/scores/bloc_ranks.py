@@ -1,4 +1,4 @@
-"""The rank of each unit in its bloc by one measure, as `scoring.evidence` gives it to single units.
+"""The rank of each unit in its bloc by one measure, as `_engine/scoring/evidence.py` gives it to single units.
 
 While a figure is missing, ranks are ranges.
 With the figures 90, 70 and a missing one, highest first, the first unit has rank 1 to 2, and the second 2 to 3.

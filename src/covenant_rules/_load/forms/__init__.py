@@ -1,7 +1,7 @@
 """Readers of returned Excel forms and of filled scoring tables.
 
-For a form, start at `form_reader.py`, which checks what `filled_forms.py` has opened. `carrying.py` takes old answers
-over to today's rows, which `row_pairs.py` finds. `stored_forms.py` says whether a form on disk has entries.
+For a form, start at `form_reader.py`, which checks what `filled_forms.py` has opened. `row_pairs.py` finds today's
+rows for old answers. `stored_forms.py` says whether a form on disk has entries.
 For a scoring table, start at `scoring_table.py`. `scoring_rows.py` matches its rows to the covenant,
 `scoring_columns.py` finds whose scores each column holds, and `scoring_points.py` reads them, with the lists of
 bonuses and penalties that `scoring_lists.py` finds. `doubtful_scores.py` finds those that may be misread.

@@ -1,4 +1,6 @@
-"""Readers that turn Word, Excel, OpenDocument and PDF files into grids. Start at the reader of the format.
+"""Readers that turn Word, Excel, OpenDocument and PDF files into grids.
+
+Start at `formats.py`, which chooses the reader of a file. Only this package imports openpyxl, xlrd and pdfplumber.
 
 - `xlsx_reader.py`, `xls_reader.py` and `ods_reader.py` read spreadsheets. `format_codes.py` parses Excel's number
   formats, and `number_formats.py` says what a number means as it is displayed.

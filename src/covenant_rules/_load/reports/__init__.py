@@ -1,11 +1,11 @@
 """Build and check the reports of a bloc from cells, and lay out the forms that ask for them.
 
-Start at `builder.py`. `readers.py` gives it the cells of any file or frame. It gathers them in `drafts.py`, the special
-rows through `special_rows.py`, and makes reports of the drafts. `settling.py` decides what holds where entered points
-cover another entry. `consistency.py` then checks what several cells say together,
-and `likely_slips.py` warns of valid cells that are probably wrong. Larger checks have their own files, such
+Start at `builder.py`. `../report_files.py` gives it the cells of any file or frame. It gathers them in `drafts.py`,
+the special rows through `special_rows.py`, and makes reports of the drafts. `settling.py` decides what holds where
+entered points cover another entry. `consistency.py` then checks what several cells say together, and `likely_slips.py`
+warns of valid cells that are probably wrong. Larger checks have their own files, such
 as `outliers.py` (a figure far from those of other units) and `far_results.py` (far from its target).
-`form_layout.py` decides the rows of a form, and `entries.py` turns what was typed into rows that a program can store.
+`form_layout.py` decides the rows of a form.
 
 - A *key* says what a value is, as a report's column `measure` does: a measure (`late`), a measure in a period
   (`late@h1`), or a special row (`waiver:1.2/1`), whose *prefix* is the word before the colon. `Period.mark` is `@h1`.

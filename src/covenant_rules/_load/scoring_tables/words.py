@@ -1,4 +1,4 @@
-"""Vietnamese cues for the outline of a table, each with an example. Rules are read by `office.rule_text`."""
+"""Vietnamese cues for the outline of a table, each with an example. Rules are read by `../rule_text/`."""
 
 from __future__ import annotations
 

@@ -1,5 +1,5 @@
-"""Results as JSON and CSV.
+"""Results as CSV, and analyses as JSON.
 
-Start at `standings.py`, the JSON of points and awards; `analysis.py` has that of gains, reviews, impacts and scenarios.
-`standings_csv.py` writes the standings as CSV, `rows.py` as rows for a data frame, and `reports_csv.py` the reports.
+Start at `standings_csv.py`, which writes the standings. `analysis.py` has the JSON of gains, reviews, editions and
+scenarios. The JSON of points and awards is in `_explain/results/data.py`.
 """

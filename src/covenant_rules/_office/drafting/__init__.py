@@ -4,7 +4,7 @@ Start at `draft.py`, which works in this order:
 
 1. `selection.py` chooses the *candidate*: the table, or run of tables, to import. `row_items.py` reads its rows.
 2. `totals.py` builds the *outline*, the tree of those rows: by their numbers (`outline.py`), and then by their sums
-   (`arithmetic.py`, `signs.py`, `regrouping.py`). The shared Vietnamese cues are in `words.py`.
+   (`arithmetic.py`, `signs.py`, `regrouping.py`). The Vietnamese cues are in `_load/scoring_tables/words.py`.
 3. `stated_once.py` carries a rule to all of its rows, and `outside_text.py` finds the rules around the table.
 4. `definition.py` makes the contents and criteria. `criteria.py` reads each rule from its words (`rule_text.py`) and
    cells (`printed_amounts.py`), `guesses.py` checks it, and `reviews.py` flags what a person must confirm.

@@ -1,5 +1,5 @@
 """Results in the terminal.
 
 Start at `standings.py`, the table of points and ranks. `review.py` compares stages, `impact.py` editions, and
-`whatif.py` scenarios. `printing.py` writes lines and tables, and `result_lines.py` is what `print` shows of a result.
+`whatif.py` scenarios. `printing.py` writes lines and tables.
 """

@@ -1,4 +1,8 @@
-"""The named corrections: every change by which the same input gives another result than in an earlier release."""
+"""The named corrections: every change by which the same input gives another result than in an earlier release.
+
+Each is a table in a TOML file of this folder. `verify` prints its `vi` or `en`. The reference of the manual also prints
+its `touched_if` and `details`, if it has them.
+"""
 
 from __future__ import annotations
 

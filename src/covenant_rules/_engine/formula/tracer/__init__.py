@@ -12,6 +12,6 @@ once for each *path* through its branches. `Reader` in `../reading.py` leads the
    levels, against the values of `real_levels.py`.
 5. `slips.py` warns of likely mistakes, and `parameter_advice.py` says how to fix an annotation.
 
-`reading.py`, `calling.py` and `algebra.py` lie one folder up. So does `places.py`, whose package tells our frames
-from an author's.
+`../reading.py`, `../calling.py` and `../algebra.py` lie one folder up. So does `../places.py`, whose package tells
+our frames from an author's.
 """
