@@ -1,8 +1,8 @@
 """The fingerprints that releases 0.4 to 0.7 committed for ready definitions, such as a sector's criteria.
 
 They bind a plugin until its next `--commit`, which replaces them by those of `_engine/rules/meanings.py`.
-So what is hashed here must stay exactly as it was: the definition as JSON, with what the names in it refer to. A rule has several *spellings*:
-its id or a former one, bare or pinned.
+So what is hashed here must stay exactly as it was: the definition as JSON, with what the names in it refer to.
+A rule has several *spellings*: its id or a former one, bare or pinned.
 """
 
 from __future__ import annotations

@@ -2,7 +2,7 @@
 
 Start at `rows.py`, which turns the tables of a file into cells.
 
-1. `csv_reader.py` and `frame_reader.py` make the grids of a CSV file or a frame, and `../readers/` those of other files.
+1. `csv_reader.py` and `frame_reader.py` make the grids of a CSV file or a frame, and `../readers/` those of others.
 2. `tables.py` finds the tables. `headers.py` finds the header of each, `layout.py` decides what its columns hold, and
    `row_sorter.py` skips totals and signatures. `labels.py` has the words for all these, `vocabulary.py` a bloc's names.
    `identity.py` says which columns tell who a row is, and `namesakes.py` keeps two people of one name apart.
