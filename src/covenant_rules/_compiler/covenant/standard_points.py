@@ -15,14 +15,15 @@ from attrs import evolve
 from covenant_rules._common.diagnostics import NumberError
 from covenant_rules._common.frozen import FrozenDict
 from covenant_rules._common.semantics import undone
-from covenant_rules._engine.compiled.averaging import Averaging, averaging_of
 from covenant_rules._engine.compiled.covenant import (
+    Averaging,
     Content,
     Covenant,
     Criterion,
     Effect,
     Item,
     Line,
+    averaging_of,
 )
 from covenant_rules._engine.compiled.posts import Posts, parts_of_post, sum_of_contents, surplus_of
 from covenant_rules._engine.compiled.unscored import scored_among

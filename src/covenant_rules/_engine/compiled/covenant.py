@@ -19,7 +19,6 @@ from covenant_rules._common.language import Text  # read by cattrs
 from covenant_rules._common.memo import Memo
 from covenant_rules._common.reprs import brief_repr
 from covenant_rules._common.semantics import all_undone, is_replay, undone
-from covenant_rules._engine.compiled.averaging import PLAIN_MEAN, Averaging
 from covenant_rules._engine.compiled.switches import Role, id_at_period, split_variable_name
 from covenant_rules._engine.formula import rationals, tree
 from covenant_rules._engine.formula.bounds import bounds_of, is_within
@@ -350,6 +349,24 @@ class Criterion:
 
 
 @frozen
+class Averaging:
+    """The parts of a content or of the total that do not enter its mean with their plain points.
+
+    They are treated so that a perfect unit gets the full points.
+
+    Attributes:
+        outside_divisor: the ids of parts without standard points, such as a row of bonuses.
+        factors: by id, what brings a part to the mean's own standard: 14 for a mark out of 5 in a mean of 70.
+    """
+
+    outside_divisor: frozenset[str] = frozenset()
+    factors: Mapping[str, Fraction] = field(factory=FrozenDict, hash=False)
+
+
+PLAIN_MEAN = Averaging()
+
+
+@frozen
 class Content:
     """A compiled content: a top-level group of criteria."""
 
@@ -470,6 +487,11 @@ class Covenant:
             nodes[content.id] = content
             nodes |= {criterion.id: criterion for criterion in content.criteria}
         return nodes
+
+
+def averaging_of(parent: Content | Covenant) -> Averaging:
+    """Return how the mean of a content or of the total treats its parts."""
+    return parent._averaging  # noqa: SLF001  (the classes are public, this is not)
 
 
 def rules_of(covenant: Covenant) -> Iterator[Rule]:

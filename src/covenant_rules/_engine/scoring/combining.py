@@ -9,8 +9,14 @@ from functools import partial
 from attrs import define, evolve, frozen
 
 from covenant_rules._common.semantics import undone
-from covenant_rules._engine.compiled.averaging import Averaging, averaging_of
-from covenant_rules._engine.compiled.covenant import Content, Covenant, Criterion, Item
+from covenant_rules._engine.compiled.covenant import (
+    Averaging,
+    Content,
+    Covenant,
+    Criterion,
+    Item,
+    averaging_of,
+)
 from covenant_rules._engine.compiled.unscored import is_for_information
 from covenant_rules._engine.formula import tree
 from covenant_rules._engine.formula.tree import ONE, ZERO, Node

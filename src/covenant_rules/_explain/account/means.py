@@ -10,8 +10,13 @@ from collections.abc import Iterable, Mapping, Sequence
 from fractions import Fraction
 
 from covenant_rules._common.language import Language, say
-from covenant_rules._engine.compiled.averaging import Averaging, averaging_of
-from covenant_rules._engine.compiled.covenant import Content, Covenant, Criterion
+from covenant_rules._engine.compiled.covenant import (
+    Averaging,
+    Content,
+    Covenant,
+    Criterion,
+    averaging_of,
+)
 from covenant_rules._engine.compiled.printed_numbers import (
     format_figure,
     format_number,

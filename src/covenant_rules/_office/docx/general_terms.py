@@ -19,7 +19,6 @@ from attrs import frozen
 
 from covenant_rules._common.language import Language, key_for_count, say, words
 from covenant_rules._common.stages import stage_name
-from covenant_rules._engine.compiled.averaging import averaging_of
 from covenant_rules._engine.compiled.bloc import DAYS_LATE, Registration
 from covenant_rules._engine.compiled.covenant import (
     Content,
@@ -28,6 +27,7 @@ from covenant_rules._engine.compiled.covenant import (
     Effect,
     Line,
     TieBreaker,
+    averaging_of,
     own_measures,
     underlying_measures,
 )
