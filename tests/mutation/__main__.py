@@ -1,4 +1,4 @@
-"""Change the source in small ways and see whether a test notices: `python -m tests.mutation scoring awards.quotas`.
+"""Change the source in small ways and see whether a test notices: `python -m tests.mutation _engine.awards.quotas`.
 
 One process collects the tests. Every change is tried in a fork of it, where the changed code stands in for the
 original's, and the tests that reach the changed lines run, the likeliest first, until one fails. What was judged is
@@ -21,22 +21,23 @@ from tests.mutation.judge import KEPT, LOOPED, LOST, NOTICED, SURVIVED, UNREACHE
 
 # Each part of the library, with the tests that are about it.
 TESTS = {
-    "scoring": ("tests/engine/scoring", "tests/engine/compiled", "tests/compiler"),
-    "wording": ("tests/explain/rules", "tests/explain/account"),
-    "advice": ("tests/explain/advice",),
-    "account": ("tests/explain/account",),
-    "awards": ("tests/engine/awards",),
-    "formula": ("tests/engine/formula",),
-    "formula.tracer": ("tests/engine/formula",),
-    "model": (
+    "_engine.scoring": ("tests/engine/scoring", "tests/engine/compiled", "tests/compiler"),
+    "_explain.rules": ("tests/explain/rules", "tests/explain/account"),
+    "_explain.advice": ("tests/explain/advice",),
+    "_explain.account": ("tests/explain/account",),
+    "_engine.awards": ("tests/engine/awards",),
+    "_explain.awards": ("tests/engine/awards", "tests/office/docx"),
+    "_engine.formula": ("tests/engine/formula",),
+    "_engine.formula.tracer": ("tests/engine/formula",),
+    "_engine.model": (
         "tests/engine/model",
         "tests/engine/compiled",
         "tests/compiler",
         "tests/engine/scoring",
         "tests/engine/awards",
     ),
-    "compiled": ("tests/engine/compiled", "tests/compiler", "tests/engine/scoring", "tests/engine/awards"),
-    "records": ("tests/records",),
+    "_engine.compiled": ("tests/engine/compiled", "tests/compiler", "tests/engine/scoring", "tests/engine/awards"),
+    "_records": ("tests/records",),
 }
 REASONS = Path(__file__).with_name("equivalent")  # a folder, a file for each part of the library
 TOKEN = re.compile(r"\w+|[-+*/%<>=!&|^~]+|\S")
@@ -46,7 +47,9 @@ OPERATOR = re.compile(r"\d+|[-+*/%<>!&|^~]+=?|==|and|or|not")
 def main() -> int:
     """Run the command."""
     parser = argparse.ArgumentParser(prog="python -m tests.mutation", description=__doc__)
-    parser.add_argument("modules", nargs="*", default=list(TESTS), help="such as scoring or awards.quotas")
+    parser.add_argument(
+        "modules", nargs="*", default=list(TESTS), help="such as _engine.scoring or _engine.awards.quotas"
+    )
     parser.add_argument("--budget", type=float, default=5, help="seconds of tests for one change (default: 5)")
     parser.add_argument("--only", default="", help="only changes whose name holds this, such as standing:rank")
     parser.add_argument("--again", action="store_true", help="try what was noticed already, too")
@@ -66,8 +69,7 @@ def main() -> int:
     for path in paths:
         if not path.exists():
             parser.error(f"there is no module {name_of(path)}")
-    parts = dict.fromkeys(name.partition(".")[0] for name in options.modules)
-    tests = options.tests or [folder for part in parts for folder in TESTS.get(part, [f"tests/{part}"])]
+    tests = options.tests or [folder for name in options.modules for folder in _tests_about(name)]
     if options.draw:
         for change in draw(paths, options.draw, options.one_in, options.seed, operators=options.operators):
             print(f"{change.name}, line {change.first}\n{diff_of(change)}")
@@ -110,6 +112,15 @@ def _is_of_an_operator(change) -> bool:
     before, after = (Counter(TOKEN.findall(text)) for text in (change.before, change.after))
     differing = (before - after) + (after - before)
     return bool(differing) and all(map(OPERATOR.fullmatch, differing))
+
+
+def _tests_about(name: str) -> tuple[str, ...]:
+    """Return the folders of tests for a module: those of its part, or else the one that follows its package."""
+    for part, folders in TESTS.items():
+        if f"{name}.".startswith(f"{part}."):
+            return folders
+    package = name.partition(".")[0]
+    return (f"tests/{package.lstrip('_')}",)
 
 
 def _paths(name: str) -> list[Path]:

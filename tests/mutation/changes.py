@@ -72,7 +72,7 @@ class _Visitor(MutationVisitor):
 
 
 def name_of(path: Path) -> str:
-    """Return the name of a module, as in `awards.quotas`."""
+    """Return the name of a module, as in `_engine.awards.quotas`."""
     return path.relative_to(SOURCE).with_suffix("").as_posix().replace("/", ".")
 
 

@@ -22,7 +22,7 @@ def test_its_modules_and_tests_exist():
 
 
 def test_a_change_of_rounding_is_noticed(tmp_path):
-    command = [sys.executable, "-m", "tests.mutation", "formula.rounding", "--one-in", "4", "--workers", "1"]
+    command = [sys.executable, "-m", "tests.mutation", "_engine.formula.rounding", "--one-in", "4", "--workers", "1"]
     command += ["--tests", "tests/engine/formula/test_rounding.py"]
     environment = os.environ | {"COVENANT_RULES_MUTATION": str(tmp_path)}
     result = subprocess.run(command, cwd=ROOT, env=environment, capture_output=True, text=True, check=False)
