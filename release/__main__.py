@@ -29,7 +29,10 @@ def pip(*arguments: str | Path) -> None:
 
 
 def build_own_wheels(folder: Path) -> list[Path]:
-    """Build the library, the plugins and the server into an empty folder."""
+    """Build the library, the plugins and the server into an empty folder.
+
+    The server requires the library's extra `office`, so that comes with these wheels wherever they go.
+    """
     plugins = sorted(path.parent for path in ROOT.glob("plugins/*/pyproject.toml"))
     pip("wheel", "--no-deps", "--wheel-dir", folder, ROOT, *plugins, ROOT / "server")
     return sorted(folder.glob("*.whl"))

@@ -67,7 +67,9 @@ def install(bundle: Path) -> Path:
 def server_arguments(arguments: list[str]) -> list[str]:
     """Return the server's arguments, so that it serves the office's network unless a proxy or a host is named."""
     is_serving = SERVER_COMMANDS.isdisjoint(arguments)
-    has_proxy = "COVENANT_RULES_PUBLIC_URL" in os.environ or any(word.startswith("--public-url") for word in arguments)
+    has_proxy = "COVENANT_RULES_PUBLIC_URL" in os.environ or any(
+        word.startswith("--public-url") for word in arguments
+    )
     if is_serving and not has_proxy:
         return ["--host", "0.0.0.0", *arguments]  # noqa: S104  (a later `--host` overrides it)
     return arguments
@@ -94,7 +96,12 @@ def main(arguments: list[str]) -> int:
         folder = Path.home()
     else:
         sys.stderr.write(KEEP_OPEN)
-        command = [str(commands / "python"), "-m", "covenant_rules_server", *server_arguments(arguments)]
+        command = [
+            str(commands / "python"),
+            "-m",
+            "covenant_rules_server",
+            *server_arguments(arguments),
+        ]
         folder = Path.cwd()
 
     # Ctrl-C reaches the child too, which must have time to stop cleanly.

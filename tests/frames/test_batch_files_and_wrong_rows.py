@@ -20,12 +20,11 @@ import pytest
 
 import covenant_rules as cr
 from covenant_rules._common.atomic_write import WriteError, check_writable
-from covenant_rules._common.diagnostics import ReportError
+from covenant_rules._common.diagnostics import FileError, ReportError
 from covenant_rules._common.language import Text
 from covenant_rules._engine.compiled.bloc import Bloc, Registration, Report
 from covenant_rules._frames import batch, tables
 from covenant_rules._frames.reading import sources
-from covenant_rules._frames.reading.sources import FileError
 from covenant_rules._office.cli import run
 
 from .frames import SHEET, expected, got, long_of, number, sheet

@@ -89,7 +89,7 @@ def others(pythons: Sequence[str], folder: Path) -> Iterator[Row]:
         place = folder / str(number)
         subprocess.run([python, "-m", "venv", str(place)], check=True)
         inside = str(place / ("Scripts" if os.name == "nt" else "bin") / "python")
-        wanted = [f"{ROOT}[columns,sign]", *plugins]
+        wanted = [f"{ROOT}[columns,office,sign]", *plugins]
         command = [inside, "-m", "pip", "install", "-q", "-c", str(pins), *wanted]
         subprocess.run(command, check=True)
         version = subprocess.run([inside, "-V"], check=True, capture_output=True, text=True).stdout

@@ -71,12 +71,13 @@ BLOC = "cr.load('specs/nghe-an/du-thao/2025')"
             "pyarrow",
             "from covenant_rules._load.tabular import frame_reader; frame_reader.parquet_table(b'', 'a.parquet')",
         ),
+        ("office", "docx", f"cr.papers(cr.score({BLOC}))"),
         ("pdf", "pdfplumber", "from covenant_rules._load.readers import pdf_reader; pdf_reader.read_pdf(b'', 'a.pdf')"),
         ("sign", "cryptography", "from covenant_rules._records import signing; signing._library()"),
         ("spark", "polars", "import covenant_rules.spark"),
         ("testing", "hypothesis", "from covenant_rules._office.cli import plugins; plugins.check_command('police')"),
     ],
-    ids=["prove", "batch", "parquet", "pdf", "sign", "spark", "testing"],
+    ids=["prove", "batch", "parquet", "office", "pdf", "sign", "spark", "testing"],
 )
 def test_a_missing_extra_is_named_with_the_commands_that_install_it(extra, module, program):
     script = (

@@ -78,7 +78,8 @@ def test_nothing_installs_by_an_unpublished_name():
         "src/**/*.py",
         "server/src/**/*.py",
     )
-    by_name = re.compile(r"pip\s+install\s+(-\S+\s+)*['\"]?covenant[-_]rules|covenant-rules\[")
+    # A name before ` @ ` is looked for at the address that follows, and on no index.
+    by_name = re.compile(r"(pip\s+install\s+(-\S+\s+)*['\"]?covenant[-_]rules|covenant-rules\[)(?!\S* @ )")
     files = [file for pattern in patterns for file in ROOT.glob(pattern)]
 
     assert [file for file in files if by_name.search(file.read_text(encoding="utf-8"))] == []

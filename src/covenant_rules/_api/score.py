@@ -21,7 +21,7 @@ from covenant_rules._engine.scoring.standing import Standings
 from covenant_rules._frames.progress import Progress, Watch, as_progress_callback
 
 if TYPE_CHECKING:
-    from covenant_rules._frames.batch import Batch, ScoredFrame
+    from covenant_rules._frames.scores.scored import Batch, ScoredFrame
 
 
 @overload

@@ -46,6 +46,7 @@ __all__ = [
     "OWN_HELP",
     "CovenantError",
     "Diagnostic",
+    "FileError",
     "Findings",
     "FormulaError",
     "InferenceError",
@@ -440,19 +441,29 @@ class InferenceError(CovenantError, ValueError):
     """The two engines for awards disagree, so nothing was decided."""
 
 
+class FileError(CovenantError, OSError):
+    """An input or output file of `batch` cannot be read or written."""
+
+
 class PluginError(CovenantError, ImportError):
     """A plugin could not be loaded."""
 
 
 # This package is on no index, so whoever lacks its source folder installs the packages of an extra by name.
+_OFFICE = "cyclopts docxtpl jinja2 markupsafe openpyxl python-docx rich xlrd xlsxwriter"
 _PACKAGES_OF_EXTRAS = {
     "columns": "numpy polars pyarrow",
-    "pdf": "pdfplumber",
+    "office": _OFFICE,
+    "pdf": f"{_OFFICE} pdfplumber",
     "prove": "z3-solver",
     "sign": "cryptography",
     "spark": "numpy polars pyarrow pandas pyspark",
-    "testing": "numpy polars pyarrow z3-solver hypothesis jsonschema pytest",
+    "testing": f"{_OFFICE} numpy polars pyarrow z3-solver hypothesis jsonschema pytest",
 }
+_PACKAGES_OF_MODULES = {
+    "docx": "python-docx",
+    "z3": "z3-solver",
+}  # the others are named as their modules
 
 
 def install_extra_advice(extra: str) -> Text:
@@ -475,6 +486,8 @@ def importing_extra(extra: str) -> Iterator[None]:
         yield
     except ModuleNotFoundError as error:
         module = (error.name or "?").partition(".")[0]
-        package = module.replace("_", "-")
+        package = _PACKAGES_OF_MODULES.get(module, module)
+        if package not in _PACKAGES_OF_EXTRAS[extra].split():
+            raise  # installing the extra would not help, as when a plugin lacks a package of its own
         problem = diagnostic("E928", package=package, advice=install_extra_advice(extra))
         raise MissingPackageError(problem) from error

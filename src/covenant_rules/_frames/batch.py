@@ -12,16 +12,22 @@ import sys
 from collections import Counter
 from collections.abc import Callable, Iterator, Sequence
 from contextlib import contextmanager, suppress
-from functools import cached_property, partial
+from functools import partial
 from pathlib import Path
 from typing import cast
 
 import polars as pl
 import pyarrow as pa
-from attrs import evolve, field, frozen
+from attrs import evolve
 
 from covenant_rules._common.arguments import with_help
-from covenant_rules._common.diagnostics import CovenantError, Diagnostic, ReportError, diagnostic
+from covenant_rules._common.diagnostics import (
+    CovenantError,
+    Diagnostic,
+    FileError,
+    ReportError,
+    diagnostic,
+)
 from covenant_rules._common.disk import mode_of, set_mode
 from covenant_rules._common.language import Language, word
 from covenant_rules._compiler.documents.in_memory import Given, Readable
@@ -39,7 +45,6 @@ from covenant_rules._frames.batch_files import (
 from covenant_rules._frames.by_unit import score_by_unit
 from covenant_rules._frames.checking.fractions import FractionFinder
 from covenant_rules._frames.checking.gaps import MAX_EXAMINED_ROWS
-from covenant_rules._frames.deferred_warnings import in_full
 from covenant_rules._frames.first_rows import check_header
 from covenant_rules._frames.forks import in_new_process, polars_hangs
 from covenant_rules._frames.like_folder import fits_folder, in_folder_order, like_folder
@@ -55,7 +60,6 @@ from covenant_rules._frames.reading.sources import (
     ROW,
     SKIPPED,
     SMALL_CELLS,
-    FileError,
     Source,
     as_frame,
     as_text,
@@ -66,6 +70,7 @@ from covenant_rules._frames.reading.titles import with_ids
 from covenant_rules._frames.reading.unit_registry import UnitRegistry, registry_of
 from covenant_rules._frames.scorer import Scorer, compared_computed_figures
 from covenant_rules._frames.scores.layout import STATUS
+from covenant_rules._frames.scores.scored import Batch, ScoredFrame
 from covenant_rules._frames.tables import (
     Table,
     compares_self_scores,
@@ -108,47 +113,6 @@ OF_JOINED_ROWS = ("E511", "E641", "E803")
 # Beside one of these warnings, columns may have left out others of its kind.
 ONLY_THE_FIRST = ("W422", "W503", "W529", "W772")
 TOO_LARGE = ("E106", "E108")
-
-
-@frozen(eq=False)
-class ScoredFrame:
-    """The scores of a frame, a row for each unit in its order; itself an Arrow frame.
-
-    Attributes:
-        table: unit, bloc, status, total, low, high, ranks, bonus, penalty and points of contents.
-        bad: the cells that were refused; the units of their rows have the status `refused`, and nothing else.
-
-    >>> import covenant_rules as cr
-    >>> bloc = cr.load("specs/nghe-an/du-thao/2025")
-    >>> figures = {"unit": ["a"], "c1": [40], "c2": [30], "c3": [20], "c4": [5]}
-    >>> int(cr.score(bloc.covenant, figures).table["total"][0])
-    95
-    """
-
-    table: pl.DataFrame
-    bad: tuple[BadCell, ...]
-    _warnings: tuple[Diagnostic, ...]
-
-    @cached_property
-    def warnings(self) -> tuple[Diagnostic, ...]:
-        """Suspect values, such as a percentage written as a fraction. Many take a moment at the first reading."""
-        return in_full(self._warnings)
-
-    def __len__(self) -> int:
-        return len(self.table)
-
-    def __repr__(self) -> str:
-        """Return how many units there are, and how much was refused."""
-        return f"ScoredFrame({len(self)} units, {len(self.bad)} cells refused)"
-
-    def _repr_html_(self) -> str:
-        """Return the table as a notebook shows it, under what was refused: its rows may be out of sight."""
-        refused = f"<p>{self!r}: see <code>.bad</code></p>" if self.bad else ""
-        return refused + self.table._repr_html_()
-
-    def __arrow_c_stream__(self, requested_schema: object = None) -> object:
-        """Return the scores as a stream of the Arrow C data interface."""
-        return self.table.__arrow_c_stream__(requested_schema)
 
 
 def score_frame(request: Request, frame: object) -> ScoredFrame:
@@ -591,22 +555,6 @@ def _score_workbook(request: Request, path: Path, watch: Watch, folder: Path) ->
     if says_more or _rereading_may_help(request, units.source, outcome.bad):
         raise NotPlainError
     return in_folder_order(units.completed(outcome), table)
-
-
-@frozen
-class Batch:
-    """The outcome of `batch`: how many units were scored and refused, the files, and any warnings."""
-
-    scored: int
-    refused: int
-    out: Path
-    bad: Path | None
-    _warnings: tuple[Diagnostic, ...] = field(default=(), repr=False)
-
-    @cached_property
-    def warnings(self) -> tuple[Diagnostic, ...]:
-        """Suspect values, such as a percentage written as a fraction. Many take a moment at the first reading."""
-        return in_full(self._warnings)
 
 
 def score_file(

@@ -14,11 +14,17 @@ from shutil import copyfile
 
 import polars as pl
 
-from covenant_rules._common.diagnostics import CovenantError, Diagnostic, diagnostic, system_reason
+from covenant_rules._common.diagnostics import (
+    CovenantError,
+    Diagnostic,
+    FileError,
+    diagnostic,
+    system_reason,
+)
 from covenant_rules._common.disk import Backups, check_not_open, mode_of, set_mode, temporary_folder
 from covenant_rules._common.language import SPREADSHEET_TRIGGERS, Language, word
 from covenant_rules._frames.reading.cells import BadCell
-from covenant_rules._frames.reading.sources import UNREADABLE, FileError, kind_of
+from covenant_rules._frames.reading.sources import UNREADABLE, kind_of
 from covenant_rules._frames.scores.layout import STATUS
 from covenant_rules._load.tabular.cells import UNIT
 

@@ -25,10 +25,11 @@ from covenant_rules._engine.compiled.covenant import Covenant
 from covenant_rules._engine.formula.rounding import TABLE_DECIMALS
 from covenant_rules._engine.model import covenant as shapes
 from covenant_rules._engine.scoring.report_checks import UNKNOWN_STAGE
-from covenant_rules._frames.batch import ScoredFrame, score_frame
+from covenant_rules._frames.batch import score_frame
 from covenant_rules._frames.batch_files import as_table
 from covenant_rules._frames.outcome import Request, minimal_bloc
 from covenant_rules._frames.reading.cells import BadCell
+from covenant_rules._frames.scores.scored import ScoredFrame
 from covenant_rules._frames.tables import pick_stage
 from covenant_rules._frames.tasks.spark_tasks import (
     numbered,

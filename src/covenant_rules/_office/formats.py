@@ -13,7 +13,13 @@ from typing import TYPE_CHECKING, cast
 from attrs import evolve, frozen
 
 from covenant_rules._common.arguments import require_type
-from covenant_rules._common.diagnostics import PluginError, ReportError, diagnostic, did_you_mean
+from covenant_rules._common.diagnostics import (
+    PluginError,
+    ReportError,
+    diagnostic,
+    did_you_mean,
+    importing_extra,
+)
 from covenant_rules._common.frozen import FrozenDict
 from covenant_rules._engine.rules.loading import find_entry_points, plugin_load_error
 from covenant_rules._engine.rules.registry import ALLOWED_PLUGINS_VARIABLE
@@ -64,7 +70,8 @@ class Format:
         if not isinstance(self.write, str):
             return self.write
         module, _, name = self.write.partition(":")
-        return cast("Writer", getattr(import_module(module), name))
+        with importing_extra("office"):
+            return cast("Writer", getattr(import_module(module), name))
 
     def file(self, standings: Standings, language: Language) -> bytes:
         """Return *standings* as a file in this format."""
@@ -72,7 +79,6 @@ class Format:
         return document if isinstance(document, bytes) else str(document).encode()
 
 
-# What needs packages of an extra says so where it imports them.
 FORMATS: Mapping[str, Format] = FrozenDict(
     {
         "table": Format(

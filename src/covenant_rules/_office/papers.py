@@ -1,4 +1,4 @@
-"""Which papers a year has, and the public way to get them.
+"""Which papers a year has. The public way to get them is in `calls.py`.
 
 The papers are the covenant (`giao-uoc`), the mid-year and the final report (`bao-cao-so-ket`, `bao-cao-tong-ket`),
 the minutes (`bien-ban`), the proposal (`to-trinh`), the ranking (`xep-hang`), the summary of several blocs
@@ -56,64 +56,6 @@ PREVIOUS_OF_SEVERAL = "E568"
 PREVIOUS_OF_OTHER_MONTHS = "W499"
 Writers = dict[str, Callable[[], bytes]]
 YearsBefore = Mapping[int, Standings]  # by the `id` of this year's bloc, which is slow to hash
-
-
-def papers(  # noqa: PLR0913  (all but the first are optional keywords)
-    standings: Standings | Sequence[Standings],
-    *,
-    office: str | PathLike[str] | Mapping[str, object] | None = None,
-    previous: Standings | Sequence[Standings | None] | None = None,
-    templates: str | PathLike[str] | None = None,
-    language: Language = "vi",
-    unpublished: Sequence[str] = (),
-    outdated: Sequence[str] = (),
-    warnings: list[Diagnostic] | None = None,
-) -> Mapping[str, bytes]:
-    """Return the papers of a year by file name; each is written when it is looked up.
-
-    Warnings that can affect the results are logged; unless logging is configured, they appear on stderr.
-
-    Args:
-        standings: what `score` returned. Those of several covenants give the province's summary and proposal.
-            A themed movement that outlasts the year is provisional there, and stays out of the proposal.
-        office: the heading and the signers: `office.yaml`, the folder that holds it, or its values.
-        previous: the standings of the year before, which the report compares with; by default the linked one.
-            For several standings, or for the blocs of a province, give one or None for each, in their order;
-            themed movements may be left out.
-        templates: a folder of Word templates that replace those of the same name.
-        language: `vi` or `en`.
-        unpublished: the names of blocs that have no results yet, which the summary says it lacks.
-        outdated: the names of blocs whose results rest on a source that has been replaced, as the summary says.
-        warnings: receives the warnings about a paper when it is looked up; they are then not logged.
-
-    Raises:
-        SpecError: the office cannot be read.
-        ReportError: a template is wrong; that is known only when its paper is looked up.
-
-    >>> import covenant_rules as cr
-    >>> standings = cr.score(cr.load("specs/kien-giang/cum-1/2017-illustration"))
-    >>> files = cr.papers(standings, office={"name": "Cụm thi đua số 1", "place": "An Minh"})
-    >>> list(files)
-    ['giao-uoc.docx', 'bao-cao-tong-ket.docx', 'bien-ban.docx', 'to-trinh.docx', 'xep-hang.xlsx']
-    >>> files["to-trinh.docx"][:2]
-    b'PK'
-    """
-    notices = Notices()
-    writers = paper_writers(
-        standings,
-        office=office,
-        previous=previous,
-        templates=templates,
-        language=language,
-        notices=notices,
-        caveats={"unpublished": _names(unpublished), "outdated": _names(outdated)},
-    )
-    return _Papers(writers, notices, _log if warnings is None else warnings.extend)
-
-
-def _names(names: Sequence[str]) -> list[str]:
-    """Return *names* as a list; a single string is one name, not a sequence of letters."""
-    return [names] if isinstance(names, str) else list(names)
 
 
 def paper_writers(  # noqa: PLR0913  (those of `papers`, and what the command adds)
@@ -259,10 +201,11 @@ def _log_warnings(warnings: Sequence[Diagnostic]) -> None:
 
     They are logged, not issued by `warnings.warn`, which would stop a program that turns warnings into errors.
     """
-    _log([warning for warning in warnings if warning.affects_results])
+    log([warning for warning in warnings if warning.affects_results])
 
 
-def _log(warnings: Sequence[Diagnostic]) -> None:
+def log(warnings: Sequence[Diagnostic]) -> None:
+    """Log *warnings* in the language of the environment."""
     for text in render_diagnostics(warnings, environment_language()):
         logging.getLogger(__name__).warning("%s", text)
 
@@ -420,7 +363,7 @@ def _write_earlier_report(stage: str, year: Year) -> bytes:
     return write_report(evolve(year, standings=standings, previous=previous, whole=None))
 
 
-class _Papers(Mapping[str, bytes]):
+class Papers(Mapping[str, bytes]):
     """The papers by file name. Each is written when it is looked up, and not kept: an agency may have ten thousand."""
 
     def __init__(

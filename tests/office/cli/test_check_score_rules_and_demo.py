@@ -11,7 +11,7 @@ from pathlib import Path
 import pytest
 
 from covenant_rules._common.language import say
-from covenant_rules._office.cli import check, demo, main, run
+from covenant_rules._office.cli import check, demo, run
 
 COMMAND = [sys.executable, "-c", "import sys; from covenant_rules._office.cli import main; sys.exit(main())"]
 LONG = "Trung tâm Phục vụ hành chính công và Ứng dụng chuyển đổi số tỉnh Kiên Giang"
@@ -563,14 +563,6 @@ def test_an_unexpected_exception(folder, monkeypatch, capsys):
     monkeypatch.setenv("COVENANT_RULES_DEBUG", "1")
     with pytest.raises(RuntimeError):
         run(["check", str(folder)])
-
-
-def test_a_missing_extra(monkeypatch, capsys):
-    """Without the packages of the command line, the command that installs them is shown; exit code 2."""
-    monkeypatch.delitem(sys.modules, "covenant_rules._office.cli.app", raising=False)
-    monkeypatch.setitem(sys.modules, "cyclopts", None)
-    assert main() == 2
-    assert "pip install cyclopts rich" in capsys.readouterr().err
 
 
 @pytest.mark.slow

@@ -26,6 +26,7 @@ from attrs import define, field, frozen
 from covenant_rules._common.diagnostics import (
     CovenantError,
     Diagnostic,
+    FileError,
     ReportError,
     diagnostic,
     did_you_mean,
@@ -274,10 +275,6 @@ def _of_one_type(cells: Any) -> Any:
 
 def _exceeds_64_bits(integers: Sequence[int | None]) -> bool:
     return max(map(abs, filter(None, integers)), default=0) > sys.maxsize
-
-
-class FileError(CovenantError, OSError):
-    """An input or output file of `batch` cannot be read or written."""
 
 
 def kind_of(path: Path) -> str:

@@ -7,6 +7,7 @@
    `computed_aggregates.py` compares them by a computed figure.
 3. `layout.py` chooses the columns of the scores, and `denominators.py` whether they are decimals or text.
 4. `ranking.py` ranks the units. `near_ties.py` orders those whose rounded totals are equal.
+5. `scored.py` has what the caller gets: a `ScoredFrame`, or for a file a `Batch`.
 
 - A *group* is rows that share one formula. `POSITION` numbers the rows of a chunk, from 0.
 - An *aggregate* is a value of the whole bloc, such as the symbol `bloc:mean:revenue`.

@@ -5,7 +5,7 @@ from __future__ import annotations
 from pathlib import PurePath
 from typing import Any
 
-from covenant_rules._common.diagnostics import ReportError, Span, diagnostic
+from covenant_rules._common.diagnostics import ReportError, Span, diagnostic, importing_extra
 from covenant_rules._common.language import word
 from covenant_rules._load.tabular.frame_reader import parquet_table, read_arrow
 from covenant_rules._load.tabular.grid import Grid
@@ -32,7 +32,8 @@ def read_grids(data: bytes, file_name: str) -> tuple[Grid, ...]:
     if data.startswith(_ZIP_MAGIC):
         return _read_zipped(data, file_name)
     if data.startswith(_XLS_MAGIC):
-        from covenant_rules._load.readers.xls_reader import read_old_workbook  # noqa: PLC0415  (slow to import)
+        with importing_extra("office"):
+            from covenant_rules._load.readers.xls_reader import read_old_workbook  # noqa: PLC0415  (slow to import)
 
         return read_old_workbook(data, file_name)
     if data.startswith(PARQUET_MAGIC):

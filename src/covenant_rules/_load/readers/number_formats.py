@@ -17,6 +17,7 @@ from fractions import Fraction
 
 from attrs import astuple, evolve, frozen
 
+from covenant_rules._common.diagnostics import importing_extra
 from covenant_rules._common.language import exact_text
 from covenant_rules._common.names import clean_name
 from covenant_rules._engine.formula.computed_numbers import RELIABLE_FLOAT_DIGITS
@@ -160,7 +161,8 @@ def _with_words(figure: CellNumber, display: NumberDisplay) -> object:
 
 def _read_moment(number: float, clock: Clock, *, since_1904: bool) -> object:
     """Return the duration or the date in a cell, which counts in days: 0.5 is 12 hours."""
-    from openpyxl.utils.datetime import MAC_EPOCH, WINDOWS_EPOCH, from_excel  # noqa: PLC0415
+    with importing_extra("office"):
+        from openpyxl.utils.datetime import MAC_EPOCH, WINDOWS_EPOCH, from_excel  # noqa: PLC0415
 
     # A plain clock time is a duration only below one day; from 1 on, the cell holds a date too.
     is_duration = clock is Clock.ELAPSED or (clock is not Clock.DATE and 0 <= number < 1)

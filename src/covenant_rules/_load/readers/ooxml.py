@@ -16,7 +16,7 @@ from zipfile import BadZipFile, ZipFile
 
 from attrs import define, field
 
-from covenant_rules._common.diagnostics import ReportError, Span, diagnostic
+from covenant_rules._common.diagnostics import MissingPackageError, ReportError, Span, diagnostic
 from covenant_rules._common.memo import MemoizedFunction
 from covenant_rules._common.progress import track_progress
 from covenant_rules._load.tabular.limits import (
@@ -180,7 +180,7 @@ def read_package(data: bytes, shown: str, read: Callable[[Package], T]) -> T:
         with ZipFile(BytesIO(data)) as archive:
             _check(archive, len(data), whole)
             return read(Package(archive, whole))
-    except ReportError:
+    except (ReportError, MissingPackageError):
         raise
     except (NotImplementedError, RuntimeError) as error:  # an odd compression, or a password
         raise ReportError(diagnostic(PROTECTED_OR_OLD, whole)) from error

@@ -15,7 +15,13 @@ import xlrd
 from attrs import define
 from xlrd import compdoc
 
-from covenant_rules._common.diagnostics import ReportError, Sheet, Span, diagnostic
+from covenant_rules._common.diagnostics import (
+    MissingPackageError,
+    ReportError,
+    Sheet,
+    Span,
+    diagnostic,
+)
 from covenant_rules._load.readers.display import (
     PLAIN,
     Look,
@@ -55,7 +61,7 @@ def read_old_workbook(data: bytes, shown: str) -> tuple[Grid, ...]:
             ignore_workbook_corruption=True,
         )
         return tuple(_Workbook.of(book, shown).grids())
-    except ReportError:
+    except (ReportError, MissingPackageError):
         raise
     except Exception as error:  # a damaged record may end in any error
         raise ReportError(diagnostic(PROTECTED_OR_OLD, Span(shown, 1, 1))) from error

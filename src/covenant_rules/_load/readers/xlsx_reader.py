@@ -18,7 +18,7 @@ from zipfile import BadZipFile
 
 from attrs import define, field
 
-from covenant_rules._common.diagnostics import ReportError, Sheet, Span, diagnostic
+from covenant_rules._common.diagnostics import ReportError, Sheet, Span, diagnostic, importing_extra
 from covenant_rules._common.memo import MemoizedFunction
 from covenant_rules._load.readers.display import (
     CONDITIONAL_FORMAT,
@@ -323,7 +323,8 @@ def _area(reference: str) -> Area:
         left = _column_number(first_column)
         right = _column_number(last_column)
         return int(first_row), left, int(last_row), right
-    from openpyxl.utils import range_boundaries  # noqa: PLC0415  (it is slow to import)
+    with importing_extra("office"):
+        from openpyxl.utils import range_boundaries  # noqa: PLC0415  (it is slow to import)
 
     left, top, right, bottom = range_boundaries(reference)
     return top or 1, left or 1, bottom or MAX_ROWS, right or MAX_COLUMNS

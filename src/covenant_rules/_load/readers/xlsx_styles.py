@@ -7,6 +7,7 @@ from xml.etree.ElementTree import Element
 
 from attrs import field, frozen
 
+from covenant_rules._common.diagnostics import importing_extra
 from covenant_rules._load.readers.display import PLAIN, Look, Script
 from covenant_rules._load.readers.format_codes import CellStyle, parse_format
 from covenant_rules._load.readers.ooxml import Package, name_of
@@ -30,7 +31,8 @@ class Styles:
     @classmethod
     def read(cls, package: Package, part: str) -> Styles:
         """Read the part that holds the styles. A cell's style names a number format and a font, each by its id."""
-        from xlrd.formatting import std_format_strings  # noqa: PLC0415  (quicker to import than openpyxl)
+        with importing_extra("office"):
+            from xlrd.formatting import std_format_strings  # noqa: PLC0415  (quicker to import than openpyxl)
 
         format_codes = {str(number): code for number, code in std_format_strings.items()}
         format_codes["44"] = '_("$"* #,##0.00_)'  # one section, as every release has read it

@@ -53,9 +53,7 @@ def run(arguments: Sequence[str]) -> int:
             sys.stdout.write(f"{engine()}\n")
             code = 0
         else:
-            from covenant_rules._office.cli.app import call  # noqa: PLC0415  (the extra may be missing)
-
-            code = call(arguments)
+            code = _call(arguments)
         sys.stdout.flush()  # a closed pipe or a full disk shows here, not after the guard
     except BrokenPipeError:
         _let_go_of_stdout()
@@ -63,14 +61,18 @@ def run(arguments: Sequence[str]) -> int:
     except KeyboardInterrupt:  # Ctrl-C, which can arrive during the imports too
         return 130
     except Exception as error:  # noqa: BLE001  (the last guard)
-        if isinstance(error, ModuleNotFoundError) and error.name in ("cyclopts", "rich"):
-            sys.stderr.write(
-                "Thiếu gói cho dòng lệnh / the command line needs more packages:\n"
-                "  pip install cyclopts rich\n"
-            )
-            return 2
         return _tell(error, arguments)
     return code
+
+
+def _call(arguments: Sequence[str]) -> int:
+    """Call the command that *arguments* name. Each imports the packages that it needs while it runs."""
+    from covenant_rules._common.diagnostics import importing_extra  # noqa: PLC0415  (`--version` does not wait for it)
+
+    with importing_extra("office"):
+        from covenant_rules._office.cli.app import call  # noqa: PLC0415
+
+        return call(arguments)
 
 
 def _tell(error: Exception, arguments: Sequence[str]) -> int:

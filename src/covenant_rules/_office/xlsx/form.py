@@ -8,20 +8,16 @@ that asks for nothing begins with `REMARK_KEY_PREFIX`.
 
 from __future__ import annotations
 
-import logging
 from collections.abc import Iterable, Iterator, Mapping, Sequence
 from datetime import date
 from fractions import Fraction
 from itertools import filterfalse
-from pathlib import Path
 from typing import TYPE_CHECKING
 
 from attrs import define, evolve
 
 from covenant_rules._common.diagnostics import column_letters
-from covenant_rules._common.disk import Backups
 from covenant_rules._common.language import Language, say
-from covenant_rules._common.names import UnitKey, unit_id
 from covenant_rules._common.stages import corrected_stages, is_six_months, stage_name
 from covenant_rules._engine.compiled.bloc import Bloc, fill
 from covenant_rules._engine.formula.quantity import STATED_POINTS, Unit, unambiguous_text
@@ -66,7 +62,6 @@ from covenant_rules._load.reports.form_layout import (
 from covenant_rules._load.reports.post_rows import OtherPosts
 from covenant_rules._load.tabular.cells import DEFAULT_STAGE, SELF_SCORE
 from covenant_rules._load.tabular.vocabulary import Vocabulary
-from covenant_rules._office.backups import FORMS_MOVED_ASIDE, write_over_form
 from covenant_rules._office.narrative.letterhead import body_of
 from covenant_rules._office.xlsx.form_tasks import write_task_sheet
 from covenant_rules._office.xlsx.form_validation import Validations
@@ -160,38 +155,6 @@ def build_forms(
             Validations(language),
         )
         yield writer.write_workbook()
-
-
-def write_form(
-    bloc: Bloc,
-    path: str | Path,
-    *,
-    unit: UnitKey | None = None,
-    stage: str = DEFAULT_STAGE,
-    language: Language = "vi",
-    prefill: str | None = None,
-) -> None:
-    """Write the Excel form for one unit, or for all units, to *path*.
-
-    A file with entries that is there already is moved to `ban-cu/1` beside it, or the next free number.
-    The logger `covenant_rules` says so.
-
-    Raises:
-        WriteError: the file cannot be written; an existing file is unchanged.
-
-    >>> from tempfile import TemporaryDirectory
-    >>> import covenant_rules as cr
-    >>> bloc = cr.load("specs/nghe-an/du-thao/2025")
-    >>> with TemporaryDirectory() as folder:
-    ...     cr.write_form(bloc, f"{folder}/form.xlsx", unit="don-vi-a")
-    """
-    if unit is not None:
-        unit = unit_id(unit)
-    data = form(bloc, unit=unit, stage=stage, language=language, prefill=prefill)
-    backups = Backups()
-    write_over_form(Path(path), data, backups)
-    for notice in backups.notices(FORMS_MOVED_ASIDE):
-        logging.getLogger("covenant_rules").warning("%s", notice.message(language))
 
 
 @define
