@@ -1,15 +1,11 @@
 """One label for each key of the files, and for each of its choices."""
 
-import json
-from pathlib import Path
-
 import pytest
+from tests.schema.published import published
 
 import covenant_rules as cr
 from covenant_rules._common.language import word
 from covenant_rules._engine.rules.indicators import CHOICES
-
-SCHEMAS = Path(__file__).parents[2] / "specs/schema/v1"
 
 
 def keys_of(schema, node, path, seen):
@@ -40,7 +36,7 @@ def keys_of(schema, node, path, seen):
 @pytest.mark.parametrize("part", ["covenant", "registrations", "awards", "links"])
 def test_every_key_and_choice_has_a_label(part):
     """A new key gets its label in `labels.toml`, unless the workbook has a column for it."""
-    schema = json.loads((SCHEMAS / f"{part}.schema.json").read_text("utf-8"))
+    schema = published(part)
     keys = list(keys_of(schema, schema, part, set()))
     assert len(keys) > 10
     assert [(key, choice) for key, choice in keys if cr.label(key, choice) is None] == []

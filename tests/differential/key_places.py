@@ -7,12 +7,11 @@ A pair *counts* in a file if the results change when that key is left out or get
 
 from __future__ import annotations
 
-import json
 from collections import Counter
 from fnmatch import fnmatchcase
-from pathlib import Path
 
-SCHEMAS = Path(__file__).parents[2] / "specs" / "schema" / "v1"
+from tests.schema.published import published
+
 OTHER_VALUES = 4  # how many values from other draws are tried for a key
 TRIES = 4  # how many keys of one document are changed for the sake of one pair
 LEFT_OUT = object()
@@ -33,7 +32,7 @@ class Schema:
 
     def __init__(self, name, not_deciding):
         self.name, self.not_deciding = name, not_deciding
-        self.root = json.loads((SCHEMAS / f"{name}.schema.json").read_text(encoding="utf-8"))
+        self.root = published(name)
 
     def forms(self, schema, owner):
         """Yield each form that *schema* allows, with the name of the definition that it belongs to."""
