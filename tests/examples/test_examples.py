@@ -1,6 +1,7 @@
 """The programs in `examples/`. These tests also run against the built wheels, so they use no other file."""
 
 import os
+import runpy
 import shutil
 import socket
 import subprocess
@@ -89,3 +90,25 @@ def test_node_scores_rows_over_http(server):
         "1 hoa-loi 100 good",
         "2 an-binh 93.57 fair",
     ]  # 16/19 is 84.21 %, of a target of 90
+
+
+@pytest.fixture(scope="module")
+def post_form():
+    testclient = pytest.importorskip("fastapi.testclient")
+    client = testclient.TestClient(runpy.run_path(str(EXAMPLES / "service.py"))["app"])
+    typed = {"unit": "an-binh", "files": "1200", "bonus": "2,5", "penalty": "1"}
+    return lambda changes: client.post("/totals", json=[typed | changes]).json()
+
+
+def test_the_service_gives_a_good_form_its_total(post_form):
+    # 100 × 1,200 / 1,500 + 2.5 − 1
+    assert post_form({}) == {"totals": {"an-binh": "81.50"}, "warnings": []}
+
+
+@pytest.mark.parametrize(
+    ("field", "text"), [("files", "1.200"), ("bonus", "2,2"), ("bonus", "6"), ("agreed:files", "99")]
+)
+def test_the_service_refuses_a_wrong_form_at_its_field(post_form, field, text):
+    (fault,) = post_form({field: text})["detail"]
+
+    assert (fault["row"], fault["field"]) == (0, field)

@@ -138,8 +138,8 @@ def test_a_client_in_another_language(tmp_path):
 
     place = shutil.copytree(Path(__file__).parents[1] / "client", tmp_path / "client")
     manual = (ROOT / "docs/json-and-http.md").read_text("utf-8")
-    host, _, after_host = manual.partition("```typescript\n")[2].partition("```\n")
-    (place / "host.ts").write_text(host, "utf-8")
+    after_host = manual.partition("`examples/host.ts`")[2]
+    shutil.copy(ROOT / "examples/host.ts", place)
     values = (ROOT / "examples/score.mjs").read_text("utf-8").partition("const response")[0]
     (place / "request.ts").write_text(values + FIRST_REQUEST, "utf-8")
 
