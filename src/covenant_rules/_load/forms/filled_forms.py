@@ -250,11 +250,11 @@ class FilledForm:
         return self.passport.digest == self.bloc.covenant.digest
 
     @cached_property
-    def prefilled(self) -> set[Key]:
-        """The special rows, such as waivers, that were filled in when the form was made."""
+    def prefilled(self) -> set[str]:
+        """The special rows, such as waivers, that were filled in when the form was made, as `OWNER KEY`."""
         sheet = self.passport_sheet
         lines = (line for line in sheet.values if sheet.text(line, 1) == PREFILLED)
-        return {(sheet.text(line, 2), sheet.text(line, 3)) for line in lines}
+        return {sheet.text(line, 2) for line in lines}
 
     def take_worksheets(self, grids: Sequence[Grid]) -> None:
         """Collect the rows of all pages, take the tasks from the other sheets, and check the captions."""
@@ -414,7 +414,7 @@ class FilledForm:
         is_blank = row.is_blank(VALUE)
         is_reason_only = bool(note) and is_blank
         # Who clears a decision that the form showed takes it back. A blank cell would inherit it again.
-        if is_blank and not problems and (unit, row.text(KEY)) in self.prefilled:
+        if is_blank and not problems and f"{unit} {row.text(KEY)}" in self.prefilled:
             self._add_cell(unit, key, row, VALUE, "", meant=NO)
             return
         # An exemption or a rejection is answered from a list, with its own word or with no.

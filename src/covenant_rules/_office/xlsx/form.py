@@ -403,7 +403,7 @@ class _Writer:
         for unit, answers in self.prefilled.items():
             for key, (value, _) in answers.items():
                 if kind_of_key(key) is not Kind.MEASURE and value not in (None, NO):
-                    yield [PREFILLED, unit, key]
+                    yield [PREFILLED, f"{unit} {key}"]
 
 
 def _with_long_rules_continued(rows: Iterable[Row]) -> Iterator[Row]:
