@@ -94,13 +94,13 @@ class Family:
         """Return rows under names such as `Xã Tân Hòa 17`, or `xa-tan-hoa-17` where units register."""
         return self._drawn(self._spans, count)
 
-    def _drawn(self, spans: Mapping[str, range], count: int) -> pl.DataFrame:
+    def _drawn(self, spans: Mapping[str, range], count: int, *, at_ends: bool = False) -> pl.DataFrame:
         dice = np.random.default_rng(SEED + count)
         names = [f"Xã {PLACES[row % len(PLACES)]} {row // len(PLACES)}" for row in range(count)]
         columns = {"unit": list(map(id_of, names)) if self._must_register else names}
         for symbol in self.symbols:
             span = spans[symbol.name]
-            steps = dice.integers(span.start, span.stop, count)
+            steps = dice.choice([span[0], span[-1]], count) if at_ends else dice.integers(span.start, span.stop, count)
             top, bottom = self._grains[symbol.name].as_integer_ratio()
             if symbol.quantity.names:
                 columns[symbol.name] = pl.Series(symbol.quantity.names).gather(steps)
@@ -121,7 +121,9 @@ class Family:
 
         def count_faults(tried: Mapping[str, range]) -> int:
             scores = cr.score(rules, self._drawn(tried, TRIAL_ROWS))
-            return len(scores.warnings) + (scores.table["status"] != "final").sum()
+            # A part may exceed its whole only where two spans just overlap, which a few even draws would miss.
+            refused = cr.score(rules, self._drawn(tried, TRIAL_ROWS, at_ends=True)).bad
+            return len(scores.warnings) + (scores.table["status"] != "final").sum() + len(refused)
 
         def widen(measures: Sequence[str]) -> None:
             """Widen all *measures* at once if that is sound, and else each half of them."""
