@@ -52,7 +52,7 @@ def test_pages_for_authors_are_true(reader):
 
 
 def test_a_new_plugin_quotes_the_words_that_the_guide_prints():
-    template = (ROOT / "src/covenant_rules/cli/templates/module.py.tmpl").read_text(encoding="utf-8")
+    template = (ROOT / "src/covenant_rules/_office/cli/templates/module.py.tmpl").read_text(encoding="utf-8")
     words = "\n".join(re.findall(r"^#   (.*)", template, re.MULTILINE))
     example = blocks(DOCS / "python-rules.md")[0].text
 

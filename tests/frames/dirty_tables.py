@@ -31,33 +31,33 @@ NAMES = [
 ]
 
 AS_IF_LARGE = {
-    "columns.batch.MAX_EXAMINED_ROWS": 0,
-    "columns.batch.MANY_ROWS": 0,
-    "columns.batch.FEWEST_ROWS": 0,
-    "columns.tables.MAX_EXAMINED_ROWS": 0,
-    "columns.reading.titles.MANY_ROWS": 0,
-    "columns.like_folder.FEWEST_ROWS": 0,
-    "columns.reading.oddities.LAST_ROWS": 3,
-    "columns.reading.sources.MANY_ROWS": 3,
-    "columns.tables.CHUNK": 20,
-    "columns.exact.plan.FEW_ROWS": 0,
-    "columns.exact.plan.WORTH_OWN_BOUNDS": 1,
-    "columns.reading.cells.SAMPLE": 10,
-    "columns.reading.usual_names.MANY_NAMES": 0,
-    "columns.reading.spellings.SLICE": 16,
-    "columns.scores.ranking.PIECE": 8,
-    "columns.checking.gaps.MAX_NAMED_CELLS": 1,
-    "columns.scorer.MAX_WARNED_ROWS": 1,
+    "_frames.batch.MAX_EXAMINED_ROWS": 0,
+    "_frames.batch.MANY_ROWS": 0,
+    "_frames.batch.FEWEST_ROWS": 0,
+    "_frames.tables.MAX_EXAMINED_ROWS": 0,
+    "_frames.reading.titles.MANY_ROWS": 0,
+    "_frames.like_folder.FEWEST_ROWS": 0,
+    "_frames.reading.oddities.LAST_ROWS": 3,
+    "_frames.reading.sources.MANY_ROWS": 3,
+    "_frames.tables.CHUNK": 20,
+    "_frames.exact.plan.FEW_ROWS": 0,
+    "_frames.exact.plan.WORTH_OWN_BOUNDS": 1,
+    "_frames.reading.cells.SAMPLE": 10,
+    "_frames.reading.usual_names.MANY_NAMES": 0,
+    "_frames.reading.spellings.SLICE": 16,
+    "_frames.scores.ranking.PIECE": 8,
+    "_frames.checking.gaps.MAX_NAMED_CELLS": 1,
+    "_frames.scorer.MAX_WARNED_ROWS": 1,
 }
-ONLY_COLUMNS = AS_IF_LARGE | {"columns.batch.score_by_unit": None}
+ONLY_COLUMNS = AS_IF_LARGE | {"_frames.batch.score_by_unit": None}
 AS_IF_TOO_LARGE_FOR_A_FOLDER = AS_IF_LARGE | {
-    "columns.batch.SMALL_CELLS": 5,
-    "columns.tables.SMALL_CELLS": 5,
-    "columns.batch.MAX_CELLS": 5,
-    "columns.like_folder.MAX_CELLS": 5,
-    "files.tabular.frame_reader.MAX_CELLS": 5,
+    "_frames.batch.SMALL_CELLS": 5,
+    "_frames.tables.SMALL_CELLS": 5,
+    "_frames.batch.MAX_CELLS": 5,
+    "_frames.like_folder.MAX_CELLS": 5,
+    "_load.tabular.frame_reader.MAX_CELLS": 5,
 }
-UNIT_BY_UNIT = {"columns.batch._require_columns": Mock(side_effect=NotPlainError)}
+UNIT_BY_UNIT = {"_frames.batch._require_columns": Mock(side_effect=NotPlainError)}
 
 
 def all_that_is_read(scores):

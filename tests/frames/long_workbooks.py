@@ -15,7 +15,7 @@ import covenant_rules as cr
 from covenant_rules._frames import batch
 
 QUICK, SLOW = "as columns", "unit by unit"
-SWITCH = "columns.workbooks.sheet_xml.FEWEST_ROWS"
+SWITCH = "_frames.workbooks.sheet_xml.FEWEST_ROWS"
 UNITS = 30
 HEAD_ROWS = 10  # so that all slips lie beyond the head
 COUNT = {"unit": "count", "low": 0, "high": 100_000}
@@ -155,7 +155,7 @@ def _outcome(year, path, options):
 
 def way_taken(year, path, **options):
     """Assert that `batch` gives the same with the shortcut and without it, and return which way it took with it."""
-    lowered = AS_IF_LARGE | {"columns.workbooks.sheet_xml.HEAD_ROWS": HEAD_ROWS}
+    lowered = AS_IF_LARGE | {"_frames.workbooks.sheet_xml.HEAD_ROWS": HEAD_ROWS}
     ways = []
     score_workbook = batch._score_workbook
 
@@ -170,7 +170,7 @@ def way_taken(year, path, **options):
         ways.append(QUICK)
         return outcome
 
-    with replaced({"columns.batch._score_workbook": watched}):
+    with replaced({"_frames.batch._score_workbook": watched}):
         with replaced({SWITCH: OFF[SWITCH]}):
             ordinary = _outcome(year, path, options)
         assert ways == [SLOW]

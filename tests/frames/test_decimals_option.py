@@ -29,7 +29,7 @@ SHOWN = ("bonus", "penalty", "points:", "line:")
 
 def assert_only_rounded(signed, frame, decimals, **options):
     """Hold the scores with *decimals* against the exact ones, and return them."""
-    with replaced({"columns.scores.layout._needed_places": lambda *_: ({}, set())}):  # nothing is estimated
+    with replaced({"_frames.scores.layout._needed_places": lambda *_: ({}, set())}):  # nothing is estimated
         exact = cr.score(signed, frame, ledger=True, decimals=None, **options)
     short = cr.score(signed, frame, ledger=True, decimals=decimals, **options)
     assert (short.bad, short.warnings) == (exact.bad, exact.warnings)

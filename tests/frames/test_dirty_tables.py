@@ -73,7 +73,7 @@ def test_only_impossible_points_are_judged_as_a_report():
     rows[4]["points:c2"] = "6"
     rows[7]["solved"] = "31"
     judge = Mock(wraps=scorer.judge_rows)
-    with replaced(ONLY_COLUMNS | {"columns.scorer.judge_rows": judge}):
+    with replaced(ONLY_COLUMNS | {"_frames.scorer.judge_rows": judge}):
         scores = cr.score(covenant(), pl.DataFrame(rows))
     assert {(cell.row, cell.found.code) for cell in scores.bad} == {(5, "E522"), (8, "E521"), (8, "E269")}
     assert [len(call.args[0].table) for call in judge.call_args_list] == [1]
@@ -83,7 +83,7 @@ def test_a_blank_bloc_does_not_have_the_table_read_again():
     rows = clean_rows(Random(1), 30)
     rows[20]["bloc"] = None
     by_unit = Mock(wraps=batch.score_by_unit)
-    with replaced(AS_IF_LARGE | {"columns.batch.score_by_unit": by_unit}):
+    with replaced(AS_IF_LARGE | {"_frames.batch.score_by_unit": by_unit}):
         scores = cr.score(covenant(), pl.DataFrame(rows))
     assert [(cell.row, cell.found.code) for cell in scores.bad] == [(21, "E803")]
     assert by_unit.call_count == 1  # the trial with a few rows
@@ -95,8 +95,8 @@ def test_a_blank_bloc_does_not_have_the_table_read_again():
 )
 def test_a_table_too_large_for_the_ordinary_way_is_told_the_cause(compared, cells, cause, fix):
     rows = [row | cells for row in clean_rows(Random(1), 12)]
-    limits = {"columns.like_folder.MAX_CELLS": 50, "files.tabular.frame_reader.MAX_CELLS": 50}
-    with replaced(limits | {"columns.scores.computed_aggregates.MOST_BITS": 0}):
+    limits = {"_frames.like_folder.MAX_CELLS": 50, "_load.tabular.frame_reader.MAX_CELLS": 50}
+    with replaced(limits | {"_frames.scores.computed_aggregates.MOST_BITS": 0}):
         with pytest.raises(cr.CovenantError) as caught:
             cr.score(covenant(compared=compared), pl.DataFrame(rows))
         assert len(cr.score(covenant(), pl.DataFrame([row | fix for row in rows]))) == 12
@@ -283,7 +283,7 @@ def test_a_spare_id_is_refused_without_reading_all_rows(route, tmp_path):
         return str(caught.value)
 
     of_few_rows = refusal(export_with(district=7).head(5))
-    with replaced({"columns.batch.score_by_unit": None}):
+    with replaced({"_frames.batch.score_by_unit": None}):
         assert refusal(export_with(district=7)) == of_few_rows
     assert "E513" in of_few_rows
 

@@ -262,8 +262,8 @@ def test_every_hidden_row_is_counted(tmp_path):
 def test_a_doubtful_total_is_not_compared_with_a_few_rows_alone(tmp_path):
     """A table too large to compare takes `Tổng hợp` at its word, and so skips it."""
     rows = [*clean_rows(Random(0)), {"number": 31, "unit": "Tổng hợp", "bloc": "Cụm 4", "cases": 7}]
-    limits = ["files.tabular.doubtful_units.MAX_COMPARED_ROWS", "columns.reading.oddities.MAX_COMPARED_ROWS"]
-    with replaced(dict.fromkeys([*limits, "columns.reading.oddities.MAX_ODD_ROWS"], UNITS)):
+    limits = ["_load.tabular.doubtful_units.MAX_COMPARED_ROWS", "_frames.reading.oddities.MAX_COMPARED_ROWS"]
+    with replaced(dict.fromkeys([*limits, "_frames.reading.oddities.MAX_ODD_ROWS"], UNITS)):
         assert way_taken(bloc(), office_book(tmp_path, rows)) == SLOW
 
 

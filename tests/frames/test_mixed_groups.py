@@ -25,7 +25,7 @@ from covenant_rules._frames.checking import covering_rows
 from covenant_rules._frames.exact.plan import Plan
 
 NAMES = [f"person {number}" for number in range(9)]
-OWN_GROUPS = {"columns.scores.mixed_groups.WORTH_A_PROGRAM": 0}
+OWN_GROUPS = {"_frames.scores.mixed_groups.WORTH_A_PROGRAM": 0}
 
 
 def outcome(signed, table, **options):
@@ -43,11 +43,11 @@ def compare(seed):
     year, table = table_in_points(seed)
     signed = evolve(load_without_lints(year), warnings=())
     # A small table takes the ways of a large one, and is not read again unit by unit for a refused cell.
-    as_if_large = {"columns.batch._rereading_may_help": lambda *_: False}
+    as_if_large = {"_frames.batch._rereading_may_help": lambda *_: False}
     if seed % 2:
-        as_if_large |= {"columns.exact.plan.FEW_ROWS": 0, "columns.scores.divided_rows.FEW_ROWS": 0}
+        as_if_large |= {"_frames.exact.plan.FEW_ROWS": 0, "_frames.scores.divided_rows.FEW_ROWS": 0}
     if seed % 3 == 0:
-        as_if_large["columns.tables.CHUNK"] = 7
+        as_if_large["_frames.tables.CHUNK"] = 7
     with replaced(as_if_large):
         assert_mixed_equals_own(signed, table)
         accepted = without_refused_cells(signed, table)
@@ -226,7 +226,7 @@ def test_wrong_agreed_points_refuse_only_their_own_row(layout):
     )
     outcomes = []
 
-    for way in (ONLY_COLUMNS | {"columns.batch._rereading_may_help": lambda *_: False}, UNIT_BY_UNIT):
+    for way in (ONLY_COLUMNS | {"_frames.batch._rereading_may_help": lambda *_: False}, UNIT_BY_UNIT):
         with replaced(way):
             scores = cr.score(bloc, in_layout(cells, layout))
         problems = {(cell.unit, cell.row, cell.found.code, cell.found.span.column) for cell in scores.bad}

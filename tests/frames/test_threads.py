@@ -21,7 +21,7 @@ from covenant_rules._frames.threads import Threads
 
 
 def with_threads(count, chunk=5):
-    return replaced(AS_IF_LARGE | {"columns.threads.thread_limit": lambda: count, "columns.tables.CHUNK": chunk})
+    return replaced(AS_IF_LARGE | {"_frames.threads.thread_limit": lambda: count, "_frames.tables.CHUNK": chunk})
 
 
 def our_threads():
@@ -34,7 +34,7 @@ def export(tmp_path):
     rows = clean_rows(Random(1), 20)
     twins = [row | {"unit": row["unit"] + " B"} for row in rows]
     pl.DataFrame(rows + twins).write_csv(tmp_path / "in.csv")
-    with replaced({"columns.reading.sources.SMALL_CELLS": 0, "columns.batch.SMALL_CELLS": 0}):
+    with replaced({"_frames.reading.sources.SMALL_CELLS": 0, "_frames.batch.SMALL_CELLS": 0}):
         yield tmp_path / "in.csv"
 
 

@@ -30,7 +30,7 @@ from tests.fuzz.blocs import put_bloc
 
 WORDS = ("old", "new", "torn", "failed")
 STEPS = ("open", "os.rename", "os.link", "os.chmod", "os.remove")
-WRITING = ("office.xlsx.standings", "office.xlsx.form", "office.docx.minutes", "output.html.page")
+WRITING = ("_office.xlsx.standings", "_office.xlsx.form", "_office.docx.minutes", "_office.html.page")
 MOMENTS = ("any", "step", "write")
 KILLED = (-signal.SIGKILL, -signal.SIGALRM)  # the kernel ends the process, none of its code runs
 Hook = Callable[[str, tuple[Any, ...]], None]
@@ -220,7 +220,15 @@ def _forked(body: Callable[[], int], seconds: float | None = None) -> int:
 def warm_up() -> None:
     """Import what the commands import, so that a child spends its time on the command itself."""
     os.environ["COVENANT_RULES_PLUGINS"] = "core"
-    for module in ("cli.score", "cli.form", "cli.compare", "cli.batch", "cli.record", "analysis.whatif", *WRITING):
+    for module in (
+        "_office.cli.score",
+        "_office.cli.form",
+        "_office.cli.compare",
+        "_office.cli.batch",
+        "_office.cli.record",
+        "_analysis.whatif",
+        *WRITING,
+    ):
         import_module(f"covenant_rules.{module}")
     for module in ("yaml", "pyarrow.csv", "pyarrow.parquet", "xlsxwriter", "docx", "openpyxl"):
         import_module(module)

@@ -15,7 +15,7 @@ from covenant_rules._compiler.ready_targets import describe_indicator
 from covenant_rules._engine.compiled.bloc import Bloc, Registration, fill, unknown_unit_error
 from covenant_rules._engine.compiled.covenant import Effect, criteria_of
 from covenant_rules._engine.compiled.targets import targets_of
-from covenant_rules._engine.model import covenant as shapes
+from covenant_rules._engine.model import covenant as model
 from covenant_rules._engine.model.policy import AwardRule, ClassRule
 from covenant_rules._engine.rules.ready import Ready
 from covenant_rules._engine.rules.registry import registry_for
@@ -27,7 +27,7 @@ from covenant_rules._load.recent import load_covenant
 
 
 def rule_in_words(
-    bloc: Bloc | shapes.Covenant,
+    bloc: Bloc | model.Covenant,
     criterion: UnitKey,
     *,
     unit: UnitKey | None = None,
@@ -49,7 +49,7 @@ def rule_in_words(
     >>> "2 points" in cr.rule_in_words(covenant, "late", language="en")
     True
     """
-    if isinstance(bloc, shapes.Covenant):
+    if isinstance(bloc, model.Covenant):
         bloc = load_covenant(bloc, None)
     if isinstance(criterion, UnitKey):  # any id may also come as a number, a UUID or an enum
         criterion = key_text(criterion)
@@ -98,7 +98,7 @@ def _method_in_words(method: Method, language: Language, *, is_for_unit: bool) -
 
 
 def describe_targets(
-    subject: Bloc | shapes.Covenant | Ready, *, unit: UnitKey | None = None
+    subject: Bloc | model.Covenant | Ready, *, unit: UnitKey | None = None
 ) -> tuple[TargetDescription, ...]:
     """Return the figure, unit, direction and period of each target, to show where somebody types it.
 
@@ -116,10 +116,10 @@ def describe_targets(
         if unit is not None:
             raise TypeError("a ready criterion has no units; pass a bloc, or leave out `unit`")
         # This made-up criterion only serves to find the registry that has the sector's rules.
-        criterion = shapes.Criterion("1", subject.title, 1, use=subject)
+        criterion = model.Criterion("1", subject.title, 1, use=subject)
         description = describe_indicator(subject, registry_for(criterion, given=None))
         return () if description is None else (description,)
-    if isinstance(subject, shapes.Covenant):
+    if isinstance(subject, model.Covenant):
         subject = load_covenant(subject, None)
     require_type(subject, Bloc, "subject")
     covenant = subject.covenant

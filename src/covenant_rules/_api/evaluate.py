@@ -41,7 +41,7 @@ from covenant_rules._engine.compiled.bloc import (
 from covenant_rules._engine.compiled.covenant import Covenant
 from covenant_rules._engine.compiled.roster import roster_of
 from covenant_rules._engine.formula.interval import Interval
-from covenant_rules._engine.model import covenant as shapes
+from covenant_rules._engine.model import covenant as model
 from covenant_rules._engine.model.converters import ExactNumber
 from covenant_rules._engine.rules.ready import Kind, Ready
 from covenant_rules._engine.rules.registry import Registry
@@ -81,9 +81,9 @@ COMPARED_WITH_NOBODY = "E538"
 ANY_UNIT = "don-vi"
 _NO_REASON = "—"  # nothing is recorded, so a special row need not give a reason
 Scored: TypeAlias = (
-    shapes.Criterion
+    model.Criterion
     | Ready
-    | shapes.Covenant
+    | model.Covenant
     | Covenant
     | Bloc
     | Mapping[str, object]
@@ -182,7 +182,7 @@ def evaluate(  # noqa: PLR0913  (keywords for each thing that is scored)
     *,
     unit: UnitKey | None = None,
     stage: str | None = None,
-    measures: Mapping[str, shapes.Measure] | None = None,
+    measures: Mapping[str, model.Measure] | None = None,
     registry: Registry | None = None,
     points: ExactNumber | None = None,
     settings: Mapping[str, object] | None = None,
@@ -214,7 +214,7 @@ def evaluate(  # noqa: PLR0913  (keywords for each thing that is scored)
     '57.9'
     """
     is_ready_criterion = isinstance(what, Ready) and what.kind is Kind.CRITERION
-    is_criterion = is_ready_criterion or isinstance(what, shapes.Criterion)
+    is_criterion = is_ready_criterion or isinstance(what, model.Criterion)
     if not is_ready_criterion and (points is not None or settings is not None):
         raise TypeError("`points` and `settings` are for a ready criterion; any other has its own")
     if not is_criterion and measures is not None:

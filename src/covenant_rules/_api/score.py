@@ -15,7 +15,7 @@ from covenant_rules._common.warning_log import log_doubts
 from covenant_rules._engine.compiled.bloc import Bloc, Registration
 from covenant_rules._engine.compiled.covenant import Covenant
 from covenant_rules._engine.formula.rounding import TABLE_DECIMALS
-from covenant_rules._engine.model import covenant as shapes
+from covenant_rules._engine.model import covenant as model
 from covenant_rules._engine.scoring.score import score as score_bloc
 from covenant_rules._engine.scoring.standing import Standings
 from covenant_rules._frames.progress import Progress, Watch, as_progress_callback
@@ -30,7 +30,7 @@ def score(covenant: Bloc, *, stage: str | None = None, period: str | None = None
 
 @overload
 def score(
-    covenant: Bloc | Covenant | shapes.Covenant,
+    covenant: Bloc | Covenant | model.Covenant,
     frame: object,
     *,
     stage: str | None = None,
@@ -43,7 +43,7 @@ def score(
 
 
 def score(  # noqa: PLR0913  (each is a decision of the caller)
-    covenant: Bloc | Covenant | shapes.Covenant,
+    covenant: Bloc | Covenant | model.Covenant,
     frame: object | None = None,
     *,
     stage: str | None = None,
@@ -98,7 +98,7 @@ def score(  # noqa: PLR0913  (each is a decision of the caller)
         log_doubts(covenant.warnings, "standings.bloc")
         return score_bloc(covenant, stage=stage, period=period)
     # Whoever passes a list of rows with a written covenant wants standings, and is told how to get them.
-    if frame is None or (isinstance(covenant, shapes.Covenant) and isinstance(frame, list)):
+    if frame is None or (isinstance(covenant, model.Covenant) and isinstance(frame, list)):
         raise TypeError(
             f"`score` takes a loaded bloc, and this is a {type(covenant).__name__}; "
             "write `score(load(covenant, reports=rows))`, or `evaluate(covenant, figures)` for one unit"
@@ -120,7 +120,7 @@ def score(  # noqa: PLR0913  (each is a decision of the caller)
 
 
 def batch(  # noqa: PLR0913  (each is a decision of the caller)
-    covenant: Bloc | Covenant | shapes.Covenant,
+    covenant: Bloc | Covenant | model.Covenant,
     source: str | Path,
     target: str | Path,
     *,

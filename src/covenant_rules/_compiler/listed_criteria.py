@@ -19,7 +19,7 @@ from covenant_rules._compiler.lone_criterion import Declarer
 from covenant_rules._compiler.missed_targets import marked_as_new, require_below
 from covenant_rules._compiler.structuring import fields_by_key
 from covenant_rules._engine.formula.quantity import ANY, number_from_text, unambiguous_decimal_text
-from covenant_rules._engine.model import covenant as shapes
+from covenant_rules._engine.model import covenant as model
 from covenant_rules._engine.model.covenant import asks_for_information
 from covenant_rules._engine.model.terms import Combine, NotApplicable
 from covenant_rules._engine.rules.registry import Registry, registry_for
@@ -27,13 +27,13 @@ from covenant_rules._engine.rules.registry import Registry, registry_for
 
 def covenant_of(
     title: str | Text,
-    criteria: Iterable[shapes.Criterion] | Iterable[shapes.Content],
+    criteria: Iterable[model.Criterion] | Iterable[model.Content],
     *,
     combine: Combine | Literal["sum", "mean", "best_of"] | None = None,
-    measures: Mapping[str, shapes.Measure] | None = None,
+    measures: Mapping[str, model.Measure] | None = None,
     registry: Registry | None = None,
     **terms: Any,
-) -> shapes.Covenant:
+) -> model.Covenant:
     """Return a covenant that adds up criteria or contents, on the usual terms.
 
     The total is rounded half up to two decimals, equal totals share a rank, and a missing figure leaves a range.
@@ -75,10 +75,10 @@ def covenant_of(
     declared = {key_text(name): measure for name, measure in (measures or {}).items()}
     declarer = Declarer(registry_for(*listed, given=registry), dict(declared))
 
-    if any(isinstance(item, shapes.Content) for item in listed):
+    if any(isinstance(item, model.Content) for item in listed):
         contents = []
         for content in listed:
-            require_type(content, shapes.Content, "criteria[…]")
+            require_type(content, model.Content, "criteria[…]")
             contents.append(evolve(content, criteria=_declare_figures(content.criteria, declarer)))
         top_criteria = [criterion for content in contents for criterion in content.criteria]
         refuse_inherited_figures(_nested(top_criteria), declared, declarer)
@@ -92,7 +92,7 @@ def covenant_of(
     posts = terms.get("posts")
     if posts and isinstance(posts, Mapping) and combine in (None, Combine.SUM):
         points = _points_of_fullest_post(listed, posts)
-    content = shapes.Content(
+    content = model.Content(
         _content_id(listed), word("ledger.all_criteria"), points, listed, combine
     )
     return marked_as_new(declarer.covenant(title, [content], terms))
@@ -106,7 +106,7 @@ def _check_keywords(terms: Mapping[str, Any]) -> None:
     """
     if "contents" in terms:
         raise TypeError("pass the contents as the second argument of `covenant_of`")
-    known = [name for name in fields_by_key(shapes.Covenant) if name not in ("title", "contents")]
+    known = [name for name in fields_by_key(model.Covenant) if name not in ("title", "contents")]
     for name in terms:
         if name not in known:
             raise TypeError(
@@ -117,24 +117,24 @@ def _check_keywords(terms: Mapping[str, Any]) -> None:
 
 
 def _declare_figures(
-    criteria: Iterable[shapes.Criterion | shapes.Content], declarer: Declarer
-) -> list[shapes.Criterion]:
+    criteria: Iterable[model.Criterion | model.Content], declarer: Declarer
+) -> list[model.Criterion]:
     """Return *criteria* with a measure for each figure that their rules take; *declarer* collects the new measures."""
     require_list(criteria, "criteria")
     declared = []
     for criterion in criteria:
-        if isinstance(criterion, shapes.Content):
+        if isinstance(criterion, model.Content):
             # Inside another content it is a heading. It keeps all its fields, so that loading refuses its `limits`.
-            heading = shapes.Criterion(**asdict(criterion, recurse=False))
+            heading = model.Criterion(**asdict(criterion, recurse=False))
             members = _declare_figures(criterion.criteria, declarer)
             declared.append(evolve(heading, criteria=members))
         else:
-            require_type(criterion, shapes.Criterion, "criteria[…]")
+            require_type(criterion, model.Criterion, "criteria[…]")
             declared.append(declarer.declare_own_figures(criterion))
     return declared
 
 
-def _readable_points(criteria: Iterable[shapes.Criterion]) -> Iterator[Fraction]:
+def _readable_points(criteria: Iterable[model.Criterion]) -> Iterator[Fraction]:
     """Yield the criteria's points, but no faulty ones: loading reports those with their location."""
     for criterion in criteria:
         points: object = criterion.points
@@ -145,7 +145,7 @@ def _readable_points(criteria: Iterable[shapes.Criterion]) -> Iterator[Fraction]
                 yield number_from_text(unambiguous_decimal_text(str(points), ANY))
 
 
-def _standard_points(criteria: Iterable[shapes.Criterion], combine: str | None) -> Fraction:
+def _standard_points(criteria: Iterable[model.Criterion], combine: str | None) -> Fraction:
     """Return the points of a content of *criteria*: their sum, or for a mean or the best the points that all share."""
     scored = []
     for_information = set()
@@ -166,7 +166,7 @@ def _standard_points(criteria: Iterable[shapes.Criterion], combine: str | None) 
 
 
 def _points_of_fullest_post(
-    criteria: Iterable[shapes.Criterion], posts: Mapping[str, Iterable[str]]
+    criteria: Iterable[model.Criterion], posts: Mapping[str, Iterable[str]]
 ) -> Fraction:
     """Return the most that the *criteria* of one post add up to, since nobody has those of all posts."""
     # What is no list of ids is reported by loading, with its location.
@@ -182,7 +182,7 @@ def _points_of_fullest_post(
     return max(sum(_readable_points(own), Fraction(0)) for own in by_post)
 
 
-def _content_id(criteria: Iterable[shapes.Criterion]) -> str:
+def _content_id(criteria: Iterable[model.Criterion]) -> str:
     """Return an id that no criterion has."""
     taken = {criterion.id for criterion in _nested(criteria)}
     name = "A"
@@ -191,7 +191,7 @@ def _content_id(criteria: Iterable[shapes.Criterion]) -> str:
     return name
 
 
-def _nested(criteria: Iterable[shapes.Criterion]) -> Iterator[shapes.Criterion]:
+def _nested(criteria: Iterable[model.Criterion]) -> Iterator[model.Criterion]:
     for criterion in criteria:
         yield criterion
         yield from _nested(criterion.criteria or ())

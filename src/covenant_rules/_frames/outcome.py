@@ -22,7 +22,7 @@ from covenant_rules._engine.compiled.bloc import (
 )
 from covenant_rules._engine.compiled.covenant import Covenant
 from covenant_rules._engine.formula.rounding import TABLE_DECIMALS
-from covenant_rules._engine.model import covenant as shapes
+from covenant_rules._engine.model import covenant as model
 from covenant_rules._engine.scoring.periods import covenant_for_period
 from covenant_rules._frames.reading.cells import BadCell
 from covenant_rules._frames.reading.spellings import NO_BLOC_NUMBER, one_spelling
@@ -95,7 +95,7 @@ class Request:
 
 
 def minimal_bloc(
-    covenant: Bloc | Covenant | shapes.Covenant, registrations: Sequence[Registration]
+    covenant: Bloc | Covenant | model.Covenant, registrations: Sequence[Registration]
 ) -> Bloc:
     """Return as much of a bloc as the scoring of a table needs, and log the warnings that are dropped with the rest."""
     registrations = tuple(registrations)
@@ -105,7 +105,7 @@ def minimal_bloc(
             "pass `load(covenant, registrations=…)` in place of the covenant"
         )
     owner_of_warnings = "bloc"
-    if isinstance(covenant, shapes.Covenant):  # as `covenant_of` returns it
+    if isinstance(covenant, model.Covenant):  # as `covenant_of` returns it
         covenant = load_covenant(covenant, None)
         owner_of_warnings = "cr.load(covenant)"
     if isinstance(covenant, Covenant):

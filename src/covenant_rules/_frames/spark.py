@@ -23,7 +23,7 @@ from covenant_rules._common.stages import stage_key
 from covenant_rules._engine.compiled.bloc import Bloc, Registration
 from covenant_rules._engine.compiled.covenant import Covenant
 from covenant_rules._engine.formula.rounding import TABLE_DECIMALS
-from covenant_rules._engine.model import covenant as shapes
+from covenant_rules._engine.model import covenant as model
 from covenant_rules._engine.scoring.report_checks import UNKNOWN_STAGE
 from covenant_rules._frames.batch import score_frame
 from covenant_rules._frames.batch_files import as_table
@@ -53,7 +53,7 @@ KEY = "#key"
 
 def score(  # noqa: PLR0913  (each is a decision of the caller)
     df: DataFrame,
-    covenant: Bloc | Covenant | shapes.Covenant,
+    covenant: Bloc | Covenant | model.Covenant,
     *,
     registrations: Sequence[Registration] = (),
     lines: bool = False,
@@ -105,7 +105,7 @@ def score(  # noqa: PLR0913  (each is a decision of the caller)
 
 def refused(
     df: DataFrame,
-    covenant: Bloc | Covenant | shapes.Covenant,
+    covenant: Bloc | Covenant | model.Covenant,
     *,
     language: Language,
     registrations: Sequence[Registration] = (),

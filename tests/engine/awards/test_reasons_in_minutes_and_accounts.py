@@ -281,7 +281,7 @@ def test_why_collects_the_names_of_a_year_once_and_keeps_nothing_alive(monkeypat
         conclusions.why(unit, paper="account")
 
     assert len(calls) == 1
-    assert b"output.wording" not in pickle.dumps(conclusions)
+    assert b"_explain" not in pickle.dumps(conclusions)
     reference = weakref.ref(conclusions)
     gc.disable()
     try:

@@ -219,7 +219,7 @@ def test_batch_sums_more_tasks_than_a_table_may_have_cells(suffix, signed, tmp_p
     frame = pl.read_csv("\n".join([TASK_HEAD, *tasks()]).encode())
     getattr(frame, f"write_{suffix}")(tmp_path / f"tasks.{suffix}")
     expected = cr.score(signed, frame).table
-    for module in ("columns.batch", "files.tabular.frame_reader", "files.tabular.csv_reader"):
+    for module in ("_frames.batch", "_load.tabular.frame_reader", "_load.tabular.csv_reader"):
         monkeypatch.setattr(f"covenant_rules.{module}.MAX_CELLS", 100)
     monkeypatch.setattr(readers, "LARGE_CSV_BYTES", 0)
     monkeypatch.setattr(readers, "LARGE_FRAME_ROWS", 0)

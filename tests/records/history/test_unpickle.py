@@ -106,7 +106,10 @@ def test_a_criterion_and_a_frame_become_files(values_of, tmp_path):
     criterion = m.Criterion("late", "Late files", 10, rule="core.declining", with_={"each": 2})
     frame = pl.DataFrame({"unit": ["an"], "late": [3]})
 
-    first, second = values_of(pickle.dumps([criterion, frame]))
+    # Protocol 3 ends a module's name with a line break, so the name that 0.24.0 wrote can take its place.
+    stored = pickle.dumps([criterion, frame], protocol=3).replace(b"._engine.model.", b".model.")
+
+    first, second = values_of(stored)
 
     assert m.to_dict(m.read(m.Criterion, tmp_path / "out" / first["file"])) == m.to_dict(criterion)
     assert pl.read_parquet(tmp_path / "out" / second["file"]).equals(frame)

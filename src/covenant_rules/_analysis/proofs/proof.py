@@ -20,12 +20,12 @@ from covenant_rules._engine.compiled.bloc import Bloc
 from covenant_rules._engine.compiled.covenant import Covenant
 from covenant_rules._engine.formula.interval import Interval, greatest, least
 from covenant_rules._engine.formula.quantity import Exact, exact_as_written
-from covenant_rules._engine.model import covenant as shapes
+from covenant_rules._engine.model import covenant as model
 from covenant_rules._engine.rules.ready import Ready
 from covenant_rules._engine.rules.registry import Registry
 from covenant_rules._load.loader import load
 
-Provable = Bloc | Covenant | shapes.Covenant | Ready | Mapping[str, object] | str | PathLike[str]
+Provable = Bloc | Covenant | model.Covenant | Ready | Mapping[str, object] | str | PathLike[str]
 
 
 @frozen(repr=False)

@@ -24,7 +24,7 @@ from covenant_rules._common.diagnostics import install_extra_advice
 from covenant_rules._engine.compiled.bloc import Bloc
 from covenant_rules._engine.formula.interval import Interval
 from covenant_rules._engine.formula.quantity import Exact
-from covenant_rules._engine.model import covenant as shapes
+from covenant_rules._engine.model import covenant as model
 from covenant_rules._engine.rules.registry import Registry
 from covenant_rules._testing.covenants import laws
 from covenant_rules._testing.covenants.refutations import refutation_message
@@ -50,7 +50,7 @@ Law = Callable[[Trial, st.DataObject], laws.Faults]
 
 
 def invariants(
-    covenant: Bloc | shapes.Covenant | Mapping[str, object] | str | PathLike[str],
+    covenant: Bloc | model.Covenant | Mapping[str, object] | str | PathLike[str],
     *,
     total: tuple[Exact | float | None, Exact | float | None] = (None, None),
     examples: int = 50,
