@@ -110,7 +110,7 @@ def test_what_a_veto_says_about_units_strikes_no_person():
     [
         *((kind, ("weak",), []) for kind in ("ky-luat", "ki-luat", "Kỉ  luật", "KY_LUAT")),
         *((kind, ("good", "flag"), []) for kind in ("không", "Không có.", "không vi phạm", "false", "0", "-")),
-        ("ky-luatt", ("good",), ["W674"]),
+        *((kind, ("good",), ["W674"]) for kind in ("ky-luatt", "Nợ", "nổ", "khống")),
     ],
 )
 def test_a_violation_counts_by_its_meaning(kind, outcome, warnings):

@@ -681,3 +681,14 @@ def test_names_beside_self_scores_are_units_or_refused(load, caption, columns, i
 
     assert ("E954" in {warning.code for warning in bloc.warnings}) == is_refused
     assert is_refused or totals(bloc) == {"Xã An Hòa": 37, "Xã Tân Bình": 37}
+
+
+@pytest.mark.parametrize("name", ["TÂN TRỤ", "Trù Sơn", "Diêm Điền"])
+@pytest.mark.parametrize("is_registered", [False, True])
+def test_a_unit_whose_name_resembles_a_header_keeps_its_column(load, name, is_registered):
+    names = ["An Hòa", "Tân Bình", name]
+    units = UNITS | {"units": [{"unit": f"u{number}", "title": title} for number, title in enumerate(names)]}
+    rows = filled(*(f"{title}|{APPRAISED}" for title in names))
+    bloc = load({"khoi.csv": as_csv(rows)}, registrations=units if is_registered else None)
+
+    assert (list(totals(bloc).values()), places(bloc.warnings)) == ([37, 37, 37], [])

@@ -10,8 +10,9 @@ from covenant_rules._common.semantics import undone
 
 # Matched against an id. A workbook hands `không` on as `false`.
 _NONE = r"|0|false|none|nil|no(-violations?)?|(khong|ko|chua)(-co)?(-gi|-vi-pham(-gi|-nao)?)?"
-# Matched with its accents, since `nợ` (debt) and `chữa` (to cure) deny nothing.
+# Matched with their accents, since `nợ` (debt), `nổ` (explosion) and `khống` (falsified) deny nothing.
 _DENIAL = r"\W*(không|khong|ko|chưa|chua|no|not)[\W_]+\w"
+_OTHER_WORD = r"\W*(?!không|chưa)[a-z]*[^\W\x00-\x7f]"
 
 
 def violation_key(kind: str) -> str:
@@ -27,6 +28,9 @@ def violation_key(kind: str) -> str:
 
 def means_no_violation(kind: str) -> bool:
     """Say whether *kind* is what an office writes where there was no violation."""
+    is_other_word = re.match(_OTHER_WORD, normalise(kind).casefold())
+    if is_other_word and not undone("accents-tell-words-apart"):
+        return False
     spelling = id_of(kind) or kind.strip("-–—. ")
     return bool(re.fullmatch(_NONE, spelling)) and not undone("violations-by-name")
 

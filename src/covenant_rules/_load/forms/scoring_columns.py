@@ -16,7 +16,7 @@ from attrs import evolve, frozen
 from covenant_rules._common.language import fold_for_search, id_of
 from covenant_rules._common.semantics import undone
 from covenant_rules._common.stages import usual_stage
-from covenant_rules._load.scoring_tables.header import Hint, hint_of
+from covenant_rules._load.scoring_tables.header import Hint, hint_of, without_lookalikes
 from covenant_rules._load.scoring_tables.header_columns import Headers
 from covenant_rules._load.scoring_tables.printed import match_points
 from covenant_rules._load.scoring_tables.table import ScoringTable
@@ -223,7 +223,7 @@ def _unit_name(texts: Sequence[str], table: ScoringTable, vocabulary: Vocabulary
         if text in table.unit_names or vocabulary.unit(text):
             return text
     for text in reversed(texts):
-        words = fold_for_search(text)
+        words = fold_for_search(without_lookalikes(text))
         # "Cấp huyện" (district level), "Hội đồng chấm" (the council scores) and periods are no names.
         if _SCORER.fullmatch(words) or _SCORING.search(words) or vocabulary.period(text):
             continue

@@ -11,7 +11,8 @@ from enum import StrEnum
 from functools import lru_cache
 from itertools import islice
 
-from covenant_rules._common.language import fold_for_search
+from covenant_rules._common.language import fold_for_search, normalise
+from covenant_rules._common.semantics import undone
 from covenant_rules._load.scoring_tables.numbering import parse_label
 from covenant_rules._load.scoring_tables.printed import match_points
 
@@ -74,9 +75,10 @@ _HINTS = (
     (r"chi tieu|ke hoach|thuc hien|so lieu|so luong|ket qua|gia tri|^tong( cong)?$", Hint.FIGURE),
 )  # fmt: skip
 ABOUT_POINTS = frozenset({Hint.STANDARD, Hint.POINTS, Hint.SCORE, Hint.WEIGHT})
+# Parts of names that look like `trừ` (deduct) or `điểm` (points) without diacritics: “Tân Trụ”, “Nội trú”, “Diêm Điền”.
+_LIKE_A_HINT = re.compile(r"\b(tr[ụùúữ]|di[êễ]m)\b", re.IGNORECASE)
 
 
-@lru_cache(maxsize=1024)
 def hint_of(header: str) -> Hint:
     """Return what the words of one header cell suggest. Those before a bracket are tried first.
 
@@ -87,6 +89,18 @@ def hint_of(header: str) -> Hint:
     """
     if len(header) > MAX_HEADER_TEXT:
         return Hint.NONE
+    return _hint_of(without_lookalikes(header))
+
+
+def without_lookalikes(header: str) -> str:
+    """Return *header* without the words that only their diacritics tell from a word about points."""
+    if undone("accents-tell-words-apart"):
+        return header
+    return _LIKE_A_HINT.sub("_", normalise(header))
+
+
+@lru_cache(maxsize=1024)
+def _hint_of(header: str) -> Hint:
     words = " ".join(re.findall(r"\w+", fold_for_search(header)))
     before_remark = " ".join(re.findall(r"\w+", fold_for_search(header.partition("(")[0])))
     for text in (before_remark, words):
