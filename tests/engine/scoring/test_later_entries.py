@@ -184,3 +184,18 @@ def test_points_for_a_period_in_another_post_are_refused():
 
     assert first == second
     assert first.endswith("leader")
+
+
+def test_a_sum_that_passes_over_an_exemption_is_refused_for_that_exemption():
+    with pytest.raises(cr.CovenantError, match=r"E508.*`points:1`.*`not_applicable:b`"):
+        cr.load(tasks(), reports=rows({"points:a": 40, "not_applicable:b": "yes", "points:1": 40}))
+
+
+def test_a_meeting_may_score_one_period_of_a_unit_that_is_exempt_from_everything():
+    criteria = [m.Criterion("a", "Plan", 100, rule="core.percentage", not_applicable="rescale")]
+    covenant = cr.covenant_of("Plan", criteria, periods=HALVES, corrects=CORRECTS)
+    exempt = {"not_applicable:a": "yes", "agreed:a@h2": 60}
+
+    assert ends(covenant, exempt) == (60, 60)
+    with pytest.raises(cr.CovenantError, match="E508"):
+        ends(covenant, exempt | {"agreed:a@h1": 60})

@@ -321,7 +321,8 @@ class _Settler:
     def _overrule_or_refuse(self, key: str, colliding: Sequence[str]) -> None:
         """Let points count in place of earlier entries, and refuse them beside one of their own stage."""
         parts = Key.of(key)
-        for other in colliding:
+        # Where a waiver or an exemption disagrees, all points beside it do too, and are not to blame.
+        for other in sorted(colliding, key=lambda other: Key.of(other).prefix in POINTS):
             if self._rank(other) == self._rank(key):
                 if not self._is_impossible(key):  # which has an error of its own
                     self._refuse(key, other, at=key, help_key="same_stage")
@@ -425,9 +426,12 @@ class _Settler:
             return True
         if parts.prefix != AGREED or self._rank(decision) > self._rank(key):
             return False
-        if Key.of(decision).prefix != WAIVER:  # it holds in any period without points
-            return len(keys & self.entries.keys()) < len(periods)
         withdrawn = _without(self.entries, [decision])
+        if Key.of(decision).prefix != WAIVER:
+            # It holds in any period without points, also in one that it keeps from counting.
+            counted = self._evidence(withdrawn).participation.counted_periods
+            ends_periods = len(counted) > len(self.original.participation.counted_periods)
+            return ends_periods or len(keys & self.entries.keys()) < len(periods)
         return with_points != self._points(parts.name, periods, withdrawn, blanks_unknown)
 
     def _may_be_outdated(self, key: str, changes: Collection[str]) -> bool:
