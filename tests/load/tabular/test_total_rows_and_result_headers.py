@@ -110,6 +110,17 @@ def test_subtotals_of_groups_stay_skipped():
     assert set(totals(load(csv(("Đơn vị", VISITS), *rows)))) == {"An", "Ba", "Ca", "Da"}
 
 
+@pytest.mark.parametrize("subtotal", [3 + 4, 5 + 6])
+def test_a_department_that_may_be_the_subtotal_of_one_side_is_refused_until_it_is_named(subtotal):
+    def table(label):
+        return csv(("Đơn vị", VISITS), ("An", 3), ("Ba", 4), (label, subtotal), ("Ca", 5), ("Da", 6))
+
+    with pytest.raises(cr.CovenantError, match="E534"):
+        load(table("Tổng hợp"))
+    assert len(totals(load(table("Tổng cộng")))) == 4
+    assert len(totals(load(table("Phòng Tổng hợp")))) == 5
+
+
 def report(first, second):
     return csv(["Đơn vị: Xã Một"], ["Chỉ tiêu", first, second], [VISITS, 100, 80], [RATE, 100, 90])
 

@@ -18,6 +18,7 @@ from covenant_rules._load.tabular.totals import (
     MAX_COMPARED_ROWS,
     Comparison,
     Label,
+    is_sum,
     label_kind,
     summarises,
 )
@@ -30,7 +31,8 @@ def rows_of_units(
     """Return those of the *skipped* rows that are reports of a unit, judged against the reports in *rows*.
 
     The second result has the first row of each label that may be either: an unnumbered one before or after all units
-    may be a total that was added wrongly, and in a large table nothing is compared.
+    may be a total that was added wrongly, one among them may sum up those on one side of it, and in a large table
+    nothing is compared.
     """
     rows_by_label = defaultdict(list)
     for row in skipped:
@@ -52,7 +54,9 @@ def rows_of_units(
             is_unsettled = False
         else:
             reports.update(label_rows)
-            is_unsettled = is_outermost(label_rows, rows) and not is_numbered
+            is_unsettled = not is_numbered and (
+                is_outermost(label_rows, rows) or _is_subtotal(label_rows, rows, grid, layout)
+            )
         if is_unsettled and _written_figures(grid, layout, label_rows):
             unsettled.append(label_rows[0])
     return reports, unsettled
@@ -103,6 +107,21 @@ def _is_summary(
         others = unit_figures.get((measure, period, stage), ())
         comparisons.append(Comparison(text, others, _is_rate(measure, vocabulary)))
     return summarises(label, comparisons, is_outermost=is_outermost(label_rows, unit_rows))
+
+
+def _is_subtotal(
+    label_rows: Sequence[int], unit_rows: Sequence[int], grid: Grid, layout: Layout
+) -> bool:
+    """Say whether at least half of a label's figures are the sums of the units above it, or of those below it."""
+    label_figures = _written_figures(grid, layout, label_rows)
+    above = [row for row in unit_rows if row < label_rows[0]]
+    below = [row for row in unit_rows if row > label_rows[-1]]
+    for side in (above, below):
+        figures = _written_figures(grid, layout, side)
+        sums = [is_sum(texts[0], figures.get(key, ())) for key, texts in label_figures.items()]
+        if any(sums) and sums.count(True) >= sums.count(False):
+            return True
+    return False
 
 
 def _written_figures(

@@ -100,6 +100,12 @@ def summarises(label: str, comparisons: Iterable[Comparison], *, is_outermost: b
     return agreeing > 0 and agreeing >= differing
 
 
+def is_sum(own: str, others: Sequence[str]) -> bool:
+    """Say whether a figure is the sum of several *others*, with either decimal mark."""
+    comparison = Comparison(own, others, is_rate=False)
+    return len(others) > 1 and _Match.SUM in _match(comparison, ".") | _match(comparison, ",")
+
+
 class _Match(Enum):
     """What a figure is to the others: their sum or mean, the same as all, or within or outside their range."""
 
