@@ -19,7 +19,7 @@ FIGURES = {"rate": ["50", "77,5", "100%"], "late": ["0", "1", "4"], "done": ["90
 DECISIONS = {
     "invalid:rate": ["có", "có", "không"],
     "not_applicable:b": ["có", "có", "không"],
-    "waiver:b/2": ["Hội đồng", "Hủy", "không"],
+    "waiver:b/2": ["Hội đồng", "Huyện ủy", "không"],
 }
 SLIPS = [{"rate": "180"}, {"late": "chưa có"}, {"done": "\u200b"}, {TARGET: "75"}, {"unit": None}]
 

@@ -209,8 +209,14 @@ def test_the_prefilled_form_takes_no(key, language, tmp_path):
     assert (total(bloc), changed_waivers(bloc)) == (78, [])
 
 
-@pytest.mark.parametrize(("cell", "named"), [("Hủy", ["Hủy"]), ("UBND", [])])
+@pytest.mark.parametrize(("cell", "named"), [("Huyện ủy", ["Huyện ủy"]), ("UBND", [])])
 def test_a_waiver_that_stays_under_another_authority_is_named(cell, named):
     bloc = load(year({"waiver:late": "UBND"}, {"waiver:late": cell}))
 
     assert (total(bloc), changed_waivers(bloc)) == (88, named)
+
+
+@pytest.mark.parametrize("cell", ["Hủy", "Đã huỷ bỏ", "Thu hồi", "cancelled"])
+def test_a_cancellation_is_not_taken_for_the_authority_of_a_waiver(cell):
+    with pytest.raises(cr.CovenantError, match="E535"):
+        load(year({"waiver:late": "UBND"}, {"waiver:late": cell}))

@@ -47,10 +47,11 @@ _LACKS_SOMETHING = re.compile(
     r"((khong|chua) (phat sinh\b|(co|(duoc )?giao|ap dung|thuoc (dien|doi tuong)) \w)"
     r"|not applicable[ :,(]+\w|no \w+ \w)"
 )
-# In place of who granted a waiver: `Bị từ chối` (rejected), `Đang chờ duyệt` (pending).
+# In place of who granted a waiver: `Bị từ chối` (rejected), `Đang chờ duyệt` (pending), `Hủy` (cancelled).
 _NOT_GRANTED = re.compile(
     r"\b(tu choi|bi bac|cho (phe |xet )?duyet|(khong|chua) (duoc )?(phe )?duyet"
-    r"|rejected|denied|pending)\b"
+    r"|rejected|denied|pending|cancell?ed|withdrawn|revoked)\b"
+    r"|^(da |bi )?(huy|thu hoi|rut lai)( bo)?( mien( tru)?)?$"
 )
 _NUMBER = re.compile(r"[+-]?[0-9.,]+")
 
