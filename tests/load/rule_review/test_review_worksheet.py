@@ -166,6 +166,23 @@ def test_a_faulty_correction_is_refused_at_its_cell(book, text, code):
     assert (error.code, error.span.line, error.span.column) == (code, 4, 8)
 
 
+@pytest.mark.parametrize(
+    "correction",
+    [
+        "Tỷ lệ từ 0,80% trở lên: 5 điểm; dưới 0,80%: 2,5 điểm",
+        "Hỏi “Tỷ lệ”: đạt 0,8% thì được 5 điểm, chưa đạt thì tính theo tỷ lệ.",
+    ],
+)
+def test_a_corrected_per_cent_below_one_is_no_fraction(book, correction):
+    book.review("2", correction=correction)
+    assert [points(book, "2", answer) for answer in ("0,8%", "0,4%")] == [5, 2.5]
+
+    book.refresh()
+    assert [points(book, "2", answer) for answer in ("0,8%", "0,4%")] == [5, 2.5]
+    assert "Hỏi" in book.shown("2")["reading"]
+    assert "0,8%" in book.shown("2")["reading"]
+
+
 def test_rows_and_columns_may_be_moved(book):
     book.review("1", correction="Mỗi lần trừ 3 điểm")
     workbook = openpyxl.load_workbook(book.path)

@@ -304,7 +304,7 @@ class _Printer:
             elif value == REGISTERED:
                 gaps[gap] = self.say("registered")
             else:
-                number = show_number(number_of(value), self.language)
+                number = show_number(_limit_of(value, percent_sign), self.language)
                 # The gap `share` is a per cent of the target, whatever the measure's unit.
                 gaps[gap] = number + ("%" if gap == "share" else percent_sign)
         return self.say(form.key, **gaps)
@@ -336,7 +336,7 @@ class _Printer:
         """Return a band with its amount: `80 ..< 90` is “từ 80% đến dưới 90% …” (from 80 % to below 90 %)."""
         if written == "otherwise":
             return self.say("band_otherwise", amount=amount)
-        band = Band.parse(written, lambda limit: number_of(limit.strip()))
+        band = Band.parse(written, lambda limit: _limit_of(limit, percent_sign))
         # Whether each limit belongs to the band; None where it has no such limit.
         ends = (
             None if band.low is None else band.with_low,
@@ -349,3 +349,8 @@ class _Printer:
         low = show_number(band.low or Fraction(0), self.language) + percent_sign
         high = show_number(band.high or Fraction(0), self.language) + percent_sign
         return self.say(key, low=low, high=high, amount=amount)
+
+
+def _limit_of(written: object, percent_sign: str) -> Fraction:
+    """Return a target or the limit of a band. That of a per cent may be written with its sign."""
+    return number_of(str(written).strip().removesuffix(percent_sign).strip())

@@ -6,6 +6,7 @@ from a sector by the key `use`.
 
 from __future__ import annotations
 
+import re
 import unicodedata
 from collections.abc import Iterator, Mapping
 from copy import deepcopy
@@ -64,6 +65,8 @@ PLAN_LEFT_OUT = "W980"
 MAX_TEXT = 30_000
 _REFUSED_NOTES = ("requirement", "gap", "exempt")  # a person who types a rule can reword these
 _STARTING_POINTS = {"award": "core.full"}
+# The decimals of a per cent below 1, which may be refused without its sign, as in `0,80 %`.
+_SMALL_PERCENT = re.compile(r"(?<![\d.,])0[.,](\d*[1-9])0*\s*%")
 _SIGNS: tuple[Sign, ...] = ("bonus", "penalty")
 
 Document = dict[str, Any]
@@ -156,7 +159,10 @@ def replace_rule(  # noqa: PLR0913  (two keep what earlier releases read)
         settings.update(percents_in_points(settings, writer.points))
 
     change = _replace_lines(criterion, line, writer, is_reading=is_reading)
-    if not keeps_words:
+    if keeps_words:  # the wording does not show that a limit of 0.8 is no fraction for 80 %
+        small = {f"0.{digits}" for digits in _SMALL_PERCENT.findall(text)}
+        _sign_limits(change.new if not writer.indicator else [criterion, *change.new], small)
+    else:
         criterion["wording"] = _amended(criterion.get("wording"), text, change.kept)
 
     # The covenant gains the measures that the new lines ask for, and loses those that only the old ones did.
@@ -165,6 +171,21 @@ def replace_rule(  # noqa: PLR0913  (two keep what earlier releases read)
     covenant["measures"] = {**measures, **_as_text(added)}
     drop_unused_measures(covenant, set(possible_measure_ids(change.removed)))
     return _warnings(writer, text, measures_used_by(criterion, covenant["measures"]), span)
+
+
+def _sign_limits(lines: list[Document], numbers: set[str]) -> None:
+    """Write a per cent sign behind these *numbers*, where *lines* have them as targets or as limits of bands."""
+
+    def signed(text: str) -> str:
+        return re.sub(r"[\d.]*\d", lambda match: match[0] + "%" * (match[0] in numbers), text)
+
+    for line in lines:
+        _sign_limits(line.get("best_of", []), numbers)
+        settings = line.get("with", {})
+        if "target" in settings:
+            settings["target"] = signed(settings["target"])
+        if "table" in settings:
+            settings["table"] = {signed(band): points for band, points in settings["table"].items()}
 
 
 @frozen
