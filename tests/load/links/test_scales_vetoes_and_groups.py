@@ -7,7 +7,7 @@ from zipfile import ZipFile
 
 import pytest
 from tests.load.links.years import BALLOT
-from tests.support.refusals import opened
+from tests.support.refusals import load_as_read, opened
 
 import covenant_rules as cr
 
@@ -34,12 +34,14 @@ def with_money(title, figure, target=100, **options):
         ("Thu (nghìn đồng)", "Thu (đồng)", 50, []),
         ("Thu (triệu đồng)", "Thu năm trước (triệu đồng)", "0.05", []),
         ("Thu (tỷ đồng)", "Thu", "0.05", ["W492"]),
-        ("Sản lượng (tấn)", "Sản lượng (kg)", "0.05", ["W492"]),
+        ("Sản lượng (tấn)", "Sản lượng (kg)", "0.05", ["E492"]),
+        ("Sản lượng (tấn)", "Sản lượng năm trước (tấn)", "0.05", []),
     ],
 )
 def test_a_figure_is_converted_or_doubted(there, here, total, codes):
     source = cr.load(**with_money(there, "0.05", target=2, year=2024))
-    bloc = cr.load(**with_money(here, None, target=2), links=links_to(take="figure", of="x"), sources={"s": source})
+    link = links_to(take="figure", of="x")
+    bloc = load_as_read(**with_money(here, None, target=2), links=link, sources={"s": source})
     assert (bloc.links.figures["a"]["x"].value, warned(bloc)) == (cr.Interval.of(total, total), codes)
 
 

@@ -25,6 +25,7 @@ from covenant_rules._load.links.structuring import EACH_PERIOD, LAST_YEAR, YEAR,
 
 OTHER_YEAR = "W491"
 UNCLEAR_UNIT = "W492"
+OTHER_UNIT = "E492"
 OTHER_SCALES = "E493"
 WHOLE_YEAR_AT_MID_YEAR = "E498"
 WHOLE_YEAR_AT_ANY_STAGE = "W498"
@@ -171,12 +172,17 @@ def has_unclear_unit(source_title: str, measure: Measure) -> bool:
     """
     if measure.quantity.unit not in MAY_HAVE_MULTIPLIER:
         return False
-    titles = (source_title, declared_title(measure).vi)
-    stated_units = {"đồng" if money_unit(title) else _other_unit(title) for title in titles} - {""}
-    if len(stated_units) > 1:
+    if _states_other_unit(source_title, measure):
         return True
+    titles = (source_title, declared_title(measure).vi)
     has_same_multiplier = title_scale(source_title) == title_scale(declared_title(measure).vi)
     return not has_same_multiplier and not all(map(_states_unit, titles))
+
+
+def _states_other_unit(source_title: str, measure: Measure) -> bool:
+    """Say whether a source and *measure* both state their unit, and the two differ by more than a multiplier."""
+    titles = (source_title, declared_title(measure).vi)
+    return len({"đồng" if money_unit(title) else _other_unit(title) for title in titles} - {""}) > 1
 
 
 def _other_unit(title: str) -> str:
@@ -247,7 +253,7 @@ def _check_unit_of_measure(
     path: PathKey,
     problems: Problems,
 ) -> None:
-    """Warn of each source whose figure may be in another unit of measure than this year expects."""
+    """Refuse a source whose figure is in another unit of measure than this year expects; warn if it only may be."""
     linked_measure = str(path[-1])
     has_band = link.is_ is not None
     # A band, such as `is: ">= 500"`, states no unit. It presumably means that of this year's measure of the same name.
@@ -259,6 +265,8 @@ def _check_unit_of_measure(
         # A figure is compared with a band as it stands, without a change of its multiplier.
         is_unconverted = has_band and conversion_factor(column.title.vi, measure) != 1
         if is_unconverted or has_unclear_unit(column.title.vi, measure):
+            is_other = not has_band and _states_other_unit(column.title.vi, measure)
+            code = OTHER_UNIT if is_other else UNCLEAR_UNIT
             problems.add(
-                UNCLEAR_UNIT, path, key=True, source=source, there=column.title, here=measure.title
+                code, path, key=True, source=source, there=column.title, here=measure.title
             )
