@@ -121,6 +121,14 @@ def check(environment, sector, *options, **variables):
 
 
 @pytest.mark.slow
+def test_the_librarys_own_rules_pass():
+    command = [sys.executable, "-m", "covenant_rules", "plugins", "check", "core", "--lang", "en"]
+    done = subprocess.run(command, capture_output=True, encoding="utf-8", check=False)
+
+    assert done.returncode == 0, done.stdout
+
+
+@pytest.mark.slow
 def test_the_closing_line_counts(environment):
     """The last line says how many rules, checks, passes and failures there were, and the exit code agrees."""
     environment.install("wrong_way", FAULTY / "wrong_way.py")

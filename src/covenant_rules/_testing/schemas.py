@@ -28,8 +28,8 @@ from covenant_rules._load.json_schema import settings_object
 from covenant_rules._testing.samples import Call, exact_value_text, quantity_of
 
 Settings = dict[str, Any]
-# A table has a gap or an overlap, or is too large to be proved complete. No schema can tell that.
-_ERRORS_OF_PROOFS = {"E330", "E333", "E336"}
+# A table has a hidden row, a gap or an overlap, or is too large to be proved complete. No schema can tell that.
+_ERRORS_OF_PROOFS = {"E304", "E330", "E333", "E336"}
 
 
 def disagreements(call: Call) -> Iterator[str]:
