@@ -22,25 +22,24 @@ def asking(limits, **keys):
 
 
 @pytest.mark.parametrize(
-    ("names", "limits", "passing", "is_doubtful"),
+    ("names", "limits", "passing"),
     [
-        (WORDS, ">= khá", ["khá", "tốt"], False),
-        (WORDS, "≥ Khá", ["khá", "tốt"], False),
-        (WORDS, "kém ..< tốt", ["kém", "khá"], False),
-        (WORDS, "tốt", ["tốt"], False),
-        (WORDS, ">= 1", ["khá", "tốt"], False),
-        (["1", "2", "3"], ">= 2", ["2", "3"], True),
-        (["1", "2", "3"], 3, ["3"], False),
-        (["0", "1", "2"], ">= 1", ["1", "2"], False),
-        (["3", "2", "1"], "2 .. 1", ["2", "1"], True),
-        (["có", "không"], "không", ["không"], True),
+        (WORDS, ">= khá", ["khá", "tốt"]),
+        (WORDS, "≥ Khá", ["khá", "tốt"]),
+        (WORDS, "kém ..< tốt", ["kém", "khá"]),
+        (WORDS, "tốt", ["tốt"]),
+        (WORDS, ">= 1", ["khá", "tốt"]),
+        (["1", "2", "3"], ">= 2", ["2", "3"]),
+        (["1", "2", "3"], 3, ["3"]),
+        (["0", "1", "2"], ">= 1", ["1", "2"]),
+        (["3", "2", "1"], "2 .. 1", ["2", "1"]),
+        (["có", "không"], "không", ["không"]),
     ],
 )
-def test_a_name_comes_before_a_position(names, limits, passing, is_doubtful):
+def test_a_name_comes_before_a_position(names, limits, passing):
     bloc = year(names, asking(limits))
 
     assert [name for name in names if gets(bloc, f"u-{name}")] == passing
-    assert any(warning.code == "W877" for warning in bloc.warnings) == is_doubtful
 
 
 def test_the_limit_is_printed_by_its_name():

@@ -34,7 +34,6 @@ if TYPE_CHECKING:
     from covenant_rules._compiler.documents.problems import Document, PathKey, Problems
     from covenant_rules._engine.compiled.covenant import Covenant
 
-NAME_AND_POSITION = "W877"
 POSITION_IN_ANOTHER_NAME = "E800"
 
 _GRANTING_SECTIONS = ("awards", "classes", "elections")
@@ -126,15 +125,10 @@ class _Reader:
         if quantity.unit is not Unit.LEVEL or undone("levels-by-name"):
             return number
         try:
-            level = quantity.read(text)
+            return quantity.read(text)
         except NumberError:  # no level has this name
             self._check_position(quantity, path, text.strip(), number)
             return number
-        # The number names one level, and is also the position of another.
-        if level != number and number in range(len(quantity.names)):
-            other = quantity.names[int(number)]
-            self.problems.add(NAME_AND_POSITION, path, name=text.strip(), other=other)
-        return level
 
     def _check_position(
         self, quantity: Quantity, path: PathKey, text: str, position: Fraction
