@@ -108,6 +108,18 @@ def test_missing_evidence_makes_a_difference_an_interval(found):
     assert found.units[1].statuses == (Status.FINAL, Status.PENDING, Status.FINAL)
 
 
+def test_no_difference_is_printed_between_two_ranges(tmp_path):
+    """Both stages lack m, which gives 0 to 10 points. Two late reports cost 1 point."""
+    reports = "a,self,n,0,\na,final,n,2,\n"
+    wording = ReviewWording(review_stages(load_bloc(tmp_path, SHEET, UNITS, reports)))
+    a = wording.printed_review.units[0]
+    assert rows(a)[TOTAL, ""].points == (Interval.of(10, 20), Interval.of(9, 19))
+    assert [change for _points, change in wording.cells(rows(a)[TOTAL, ""])] == [None, None]
+    assert wording.excess(a).en == "—"
+    (note,) = wording.notes(a)
+    assert "late: 0 → 2 (−1" in note.en
+
+
 def test_stages_stand_in_the_order_asked_for(bloc):
     """Named stages are taken in that order, each once."""
     found = review_stages(bloc, ["appraised", "self", "appraised"])

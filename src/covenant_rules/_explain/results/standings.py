@@ -85,7 +85,7 @@ def standings_notes(standings: Standings, *, with_advice: bool = False) -> Itera
         yield from _missing_figures(standings)
     for result in standings:
         if with_advice and result.status is Status.PENDING and pending <= MAX_NOTED:
-            yield word("standings.pending").filled(result.title, len(result.card.missing))
+            yield word("standings.pending").filled(result.title, _count_missing(result.card))
         yield from _status_and_vetoes(standings, result.card)
     if any(result.position.broken_by for result in standings):
         from covenant_rules._explain.results.ties import broken_ties  # noqa: PLC0415  (commands start sooner)
@@ -138,6 +138,16 @@ def _shared_ranks(standings: Standings) -> Iterator[Text]:
         yield word("standings.tied").filled(rank, len(units), names)
 
 
+def _count_missing(card: Scorecard) -> int:
+    """Return how many figures a unit lacks. A list of tasks counts once in a period, however many sums it gives."""
+    things: set[str | tuple[str, str]] = set()
+    for name in card.missing:
+        measure, _, period = name.partition("@")
+        task_list = measure.rpartition(".")[0]
+        things.add((task_list, period) if task_list in card.filled.tasks else name)
+    return len(things)
+
+
 def _missing_figures(standings: Standings) -> Iterator[Text]:
     """Yield "A, B: the total is a range, for lack of “Revenue”"; where many figures lack, they are only counted."""
     from covenant_rules._explain.results.missing import missing_items  # noqa: PLC0415  (commands start sooner)
@@ -145,7 +155,7 @@ def _missing_figures(standings: Standings) -> Iterator[Text]:
     units = defaultdict[Text, list[Text]](list)  # those that lack the same share a note
     for result in standings:
         if result.status is Status.PENDING:
-            gaps = word("standings.figures").filled(len(result.card.missing))
+            gaps = word("standings.figures").filled(_count_missing(result.card))
             if 0 < len(result.card.missing) <= MAX_MISSING_NAMED:
                 titles = (
                     Text.same("“{}”").filled(gap.title) for gap in missing_items(result.card, {})

@@ -9,6 +9,7 @@ from __future__ import annotations
 
 from collections.abc import Iterator, Sequence
 from fractions import Fraction
+from itertools import pairwise
 
 from attrs import evolve
 
@@ -24,9 +25,10 @@ from covenant_rules._analysis.review import (
     Review,
     UnitReview,
     build_review,
+    difference,
 )
 from covenant_rules._common.language import Text, word
-from covenant_rules._common.stages import stage_name
+from covenant_rules._common.stages import SELF, stage_name
 from covenant_rules._engine.compiled.bloc import fill
 from covenant_rules._engine.compiled.covenant import Covenant
 from covenant_rules._engine.compiled.printed_numbers import (
@@ -123,6 +125,11 @@ class ReviewWording:
 
         The points are None where they are not to be printed after the text.
         """
+        open_criteria = {
+            row.node
+            for row in unit.rows
+            if row.kind == CRITERION and _are_ranges(*row.points[step : step + 2])
+        }
         # Changes in the same criterion form a group. Their effects cannot be told apart, so the last gives their sum.
         for group in unit.groups(step):
             *others, last = (self._change(covenant, change) for change in group)
@@ -130,14 +137,17 @@ class ReviewWording:
                 yield text, None
             first_change, *further_changes = group
             delta = unit.moved(first_change, step, *further_changes)  # by all of them together
+            if any(node in open_criteria for change in group for node in change.nodes):
+                delta = None
             if others and delta is not None:
                 yield review_text("together", last, len(group), self.delta(delta)), None
             else:
                 yield last, delta
         # Points may also move without any change in the unit's own report, as when the bloc's mean does.
         for row in unit.rows:
-            is_unexplained = row.kind == CRITERION and not unit.reasons(row)[step]
-            if is_unexplained and may_have_changed(row.deltas[step]):
+            if row.kind != CRITERION or row.node in open_criteria:
+                continue
+            if not unit.reasons(row)[step] and may_have_changed(row.deltas[step]):
                 # It reads "[criterion 1.1] moved through other units or items"
                 yield review_text("through", node_names(covenant, [row.node])), row.deltas[step]
 
@@ -181,8 +191,17 @@ class ReviewWording:
 
     def cells(self, row: NodeReview) -> Iterator[tuple[Text, Text | None]]:
         """Yield the points of a row in every view, and by how much they moved."""
-        for points, delta in zip(row.points, (None, *row.deltas), strict=True):
-            yield self.points(points), self.delta(delta) if may_have_changed(delta) else None
+        yield self.points(row.points[0]), None
+        for (before, after), delta in zip(pairwise(row.points), row.deltas, strict=True):
+            is_told = may_have_changed(delta) and not _are_ranges(before, after)
+            yield self.points(after), self.delta(delta) if is_told else None
+
+    def excess(self, unit: UnitReview) -> Text:
+        """Return by how much a unit's self-score exceeds its last total, in a review that has both."""
+        names = [view.name for view in self.printed_review.views]
+        totals = unit.rows[0].points
+        own, last = totals[names.index(SELF)], totals[-1]
+        return self.delta(None if _are_ranges(own, last) else difference(own, last))
 
     def delta(self, points: Points) -> Text:
         """Return a difference with its sign, or both ends of one that is not decided."""
@@ -211,10 +230,18 @@ def _adjustment(
     # In each view, take the whole less the sum of its parts; None where any of them is open or absent.
     for in_view in zip(whole.points, *(part.points for part in parts), strict=True):
         total, *summands = (unknown if points is None else points for points in in_view)
-        difference = total - sum(summands, Interval.of(0, 0))
-        differences.append(None if difference.exact is None else difference)
+        rest = total - sum(summands, Interval.of(0, 0))
+        differences.append(None if rest.exact is None else rest)
     if any(map(may_have_changed, differences)):  # some known difference is not 0
         yield depth, NodeReview(STEP, "", word("papers.adjusted"), tuple(differences))
+
+
+def _are_ranges(first: Points, second: Points) -> bool:
+    """Say whether the points of two views are both open, so that their difference is not worth printing.
+
+    It would count the same missing figures twice: from 0–10 to 0–10 would read as “−10 to +10”.
+    """
+    return all(points is not None and points.exact is None for points in (first, second))
 
 
 def may_have_changed(delta: Points) -> bool:

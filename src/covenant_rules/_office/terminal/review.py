@@ -70,8 +70,7 @@ def _totals_table(wording: ReviewWording) -> tuple[list[Text], list[list[Text]]]
     for unit in review.units:
         row = [unit.title, *_cells(wording, unit.rows[0])]
         if review.inflation:
-            of_total = review.inflation[0]
-            row.append(wording.delta(of_total.units.get(unit.unit)))
+            row.append(wording.excess(unit))
         rows.append(row)
     return heads, rows
 
