@@ -67,9 +67,16 @@ class Visitor:
         typed = {f"value:{key}": value for key, value in (values or {}).items()}
         if note is not None:
             typed |= {f"note:{key}": note for key in values}
+        if then == "hand-in":
+            return self.hand_in(unit, typed, page)
         to = then and f"units/{unit}/{then}"
         page = self.submit(page or f"units/{unit}", typed, having="seen", to=to)
         return self.submit(page, having="asked", to=to) if "?ask=" in page.url else page
+
+    def hand_in(self, unit, typed=None, page=None):
+        """Save a unit's form with *typed*, and confirm it on the page that reviews it."""
+        page = self.submit(page or f"units/{unit}", typed, having="seen", to=f"units/{unit}/hand-in")
+        return self.submit(page, having="confirmed") if page.url.endswith("/review") else page
 
     def approve(self, *units):
         """Approve units, also where the page asks whether to shut their jurors out."""

@@ -91,7 +91,7 @@ class Appraisal:
         if page.status == 200:
             key = self.key(measure, period)
             typed = {} if by_file else {f"value:{key}": value}
-            clerk.submit(page, typed | {f"note:{key}": self.reason()}, having="seen", to=f"{FORM}/hand-in")
+            clerk.hand_in(UNIT, typed | {f"note:{key}": self.reason()}, page)
 
     @rule(period=periods, juror=st.sampled_from("bc"), value=st.sampled_from(["10", "40"]))
     def juror_marks(self, period, juror, value):

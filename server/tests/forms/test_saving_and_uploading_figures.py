@@ -84,7 +84,7 @@ def test_what_is_sent_twice_is_kept_once(bloc):
     page = clerk.get("units/xa-a")
     for _ in range(2):
         typed = {"value:rate": "40", "file:rate": upload("a.pdf", "x")}
-        assert "Đã nộp phiếu" in clerk.submit(page, typed, to="units/xa-a/hand-in").text
+        assert "Đã nộp" in clerk.hand_in("xa-a", typed, page).text
     assert (Figure.objects.exclude(by=None).count(), Evidence.objects.count()) == (1, 1)
 
 
@@ -169,7 +169,7 @@ def test_files_are_what_their_unit_sent(bloc):
 def test_only_the_head_removes_a_submitted_file(bloc):
     clerk = bloc.enter("xa-a")
     head = bloc.enter("@head")
-    clerk.submit("units/xa-a", {"file:rate": upload("nham.pdf", "riêng")}, to="units/xa-a/hand-in")
+    clerk.hand_in("xa-a", {"file:rate": upload("nham.pdf", "riêng")})
     path = f"/evidence/{Evidence.objects.get().pk}"
     assert [person.post(path).status for person in (clerk, head)] == [403, 409]
     head.post(path, {"reason": "đính kèm nhầm"})

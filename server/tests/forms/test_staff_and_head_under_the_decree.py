@@ -10,6 +10,7 @@ from covenant_rules_server.state.snapshots import Snapshot
 from ..decree import month_of_work, open_agency
 from ..followers import advice
 from ..meeting import add_row
+from ..pages import text_of
 from ..people import Bloc
 
 pytestmark = pytest.mark.slow
@@ -83,3 +84,13 @@ def test_a_group_is_chosen_and_a_head_has_one_class_of_the_agency(database):
 
     groups = Snapshot.of(agency.round).rules_with_facts.facts()["groups"]
     assert {name: members for name, members in groups.items() if members} == {"to-chuc-tot": ["lan"], "Kế toán": ["an"]}
+
+
+def test_the_preview_counts_what_is_missing_as_the_form_does(database):
+    """Ten months without figures lack ten marks and one list of tasks each."""
+    head, agency = open_agency(leaders="")
+    for month in (1, 2):
+        head.at(agency.year.rounds.get(period=f"t{month}")).submit("units/an", month_of_work(month, 10), having="seen")
+
+    assert "còn thiếu 110 số liệu" in head.at(agency.round).get("units/an").text
+    assert "An: còn thiếu 110 số liệu" in text_of(head.get("preview").content)

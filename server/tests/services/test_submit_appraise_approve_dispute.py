@@ -46,6 +46,20 @@ def test_only_the_head_undoes_an_approval(bloc):
     assert bloc.progress("xa-a").status == "submitted"
 
 
+def test_a_form_that_the_office_filled_in_has_no_self_score_and_awaits_a_new_approval(database):
+    head = account("thu-ky", (None, "board", ""))
+    bloc = head.open_year("Cụm", covenant=upload("bang.csv", "TT;Nội dung;Điểm\n1;Dự họp;60\n2;Báo cáo;40"))
+    head.change("setup/units", {"names": "Xã A\nXã B"})
+    head.fill("xa-a", {"1": "55", "2": "40"}, "theo sổ", then="appraise")
+    account("can-bo", (bloc.year, "unit", "xa-b")).at(bloc.round).fill("xa-b", {"1": "50"})
+    self_scores = head.get().main.xpath(".//td[@data-label='Tự chấm']")
+    assert [cell.text_content() for cell in self_scores] == ["", "50 – 90"]
+
+    head.approve("xa-a")
+    form = head.post("units/xa-a/send-back", {"reason": "xem lại", "revoke": ""})
+    assert "Chờ phê duyệt lại · Hủy phê duyệt: xem lại" in form.text
+
+
 def test_without_locks_a_change_needs_a_reason_and_is_marked(bloc):
     bloc.set(locks=None)
     clerk = bloc.enter("xa-c")

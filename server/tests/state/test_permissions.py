@@ -202,7 +202,7 @@ def test_only_overseers_see_ranks_and_the_points_of_drafts(database):
 def test_a_file_is_removed_by_its_unit_in_a_draft_or_by_the_head(database):
     sample = open_sample("bloc", peers="evidence")
     owner = sample.people["a"]
-    owner.submit("units/a", {"value:rate": "9", "file:rate": upload("a.txt", "x")}, to="units/a/hand-in")
+    owner.hand_in("a", {"value:rate": "9", "file:rate": upload("a.txt", "x")})
     address = f"/evidence/{Evidence.objects.get().pk}"
     assert [sample.people[who].post(address, {"reason": "x"}).status for who in ("a", "b", "appraiser", "head")] == [
         403,

@@ -127,11 +127,21 @@ def test_a_successor_shows_the_merged_figures_and_answers_for_its_predecessors(d
 
     form = head.get("units/xa-moi")
     assert ("Gộp từ các đơn vị cũ: 1.103" in form.text, "thì ghi 0" in form.text) == (True, False)  # 551 + 552
-    assert not head.get("units/xa-a").main.xpath(".//output")
+    scores = [score.text_content() for score in head.get("units/xa-a").main.find_class("score")]
+    assert {score.partition(":")[0] for score in scores} == {"Điểm chuẩn"}
     assert len(bloc.statuses()) == 2
     head.approve("xa-c", "xa-moi")
     assert "đã được phê duyệt" in head.fill("xa-a", {forest(bloc): "1"}, "sửa").text
     assert head.publish().url.startswith("/results/")
+
+
+def test_undoing_a_merger_gives_no_former_unit_the_merged_total_as_its_own(database):
+    head, _bloc = open_bloc()
+    for unit, points in (("xa-a", "41"), ("xa-moi", "47")):
+        head.fill(unit, {"1": points, "2": "30", "3": "20"}, "theo sổ")
+    head.change(MERGER, {"former:xa-a": "on"})
+
+    assert "Xã A: — → 91" in head.submit(MERGER, {"former:xa-a": None}).text
 
 
 def test_a_sum_that_the_own_figure_of_the_successor_would_hide_is_refused(bloc):

@@ -76,7 +76,7 @@ def test_every_address(bloc, folder, who, monkeypatch):
     monkeypatch.setattr("covenant_rules_server.storage.backups.back_up", lambda path: path)  # not within a transaction
     bloc.set(own_form_first=None)
     typed = {"value:rate": "60", "note:rate": SECRET, "file:rate": upload("a.txt", SECRET)}
-    bloc.enter("xa-a").submit("units/xa-a", typed, to="units/xa-a/hand-in")
+    bloc.enter("xa-a").hand_in("xa-a", typed)
     number = Evidence.objects.get().pk
     contents = dict.fromkeys(("record", "page", "minutes"), SECRET.encode())
     Publication.objects.create(pk=number, round=bloc.round, audience="members", summary=[], **contents)
@@ -153,7 +153,7 @@ def test_no_unit_reaches_another(bloc):
 )
 def test_each_bloc_chooses_what_peers_see(bloc, peers, statuses):
     bloc.set(peers=peers, own_form_first=None)
-    bloc.enter("xa-a").submit("units/xa-a", {"file:rate": upload("rieng.pdf", "x")}, to="units/xa-a/hand-in")
+    bloc.enter("xa-a").hand_in("xa-a", {"file:rate": upload("rieng.pdf", "x")})
     pages = [bloc.enter("xa-b").get(path) for path in ("units/xa-a", f"/evidence/{Evidence.objects.get().pk}")]
     assert [page.status for page in pages] == statuses
     assert ("rieng.pdf" in pages[0].text) == (peers == "evidence")

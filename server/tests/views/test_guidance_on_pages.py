@@ -92,12 +92,12 @@ def test_a_year_opens_on_the_round_that_is_due(database):
 
 def test_a_review_says_what_is_missing_before_a_form_is_locked(database):
     clerk = open_sample("bloc").people["a"]
-    review = clerk.fill("a", then="hand-in")
+    review = clerk.submit("units/a", having="seen", to="units/a/hand-in")
     assert "Còn thiếu 1 mục" in review.text  # the marks of the jurors are not the unit's to give
     assert review.main.xpath(".//div[@class='summary']//a/@href") == [f"{clerk.base}units/a#rate"]
     wrong = clerk.fill("a", {"rate": "nhiều"})
     assert wrong.main.xpath(".//div[@role='alert']//a/@href") == ["#rate"]
-    complete = clerk.submit(wrong, {"value:rate": "90", "review": ""}, having="seen", to="units/a/hand-in")
+    complete = clerk.submit(wrong, {"value:rate": "90"}, having="seen", to="units/a/hand-in")
     assert "không thiếu mục nào" in complete.text
     assert "vừa có thay đổi" in clerk.submit(review).text
     assert not Signature.objects.exists()

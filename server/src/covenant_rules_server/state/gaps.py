@@ -83,14 +83,6 @@ def awaited_figures(snapshot: Snapshot, unit: str) -> Awaited:
     )
 
 
-def is_blank(snapshot: Snapshot, unit: str) -> bool:
-    """Say whether a unit has filled in nothing, although something is asked of it."""
-    questions = questionnaire(snapshot, unit).by_key
-    own_rows = {key for key, question in questions.items() if question.juror is None}
-    filled_rows = {key for key, answer in snapshot.answers(unit).at(FINAL).items() if answer.value}
-    return own_rows.isdisjoint(filled_rows) and not own_rows.isdisjoint(missing_keys(snapshot, unit))
-
-
 def _missing_figures(snapshot: Snapshot, unit: str) -> set[str]:
     missing = set(results.scorecard(snapshot, unit).missing)
     if snapshot.round.kind == Round.Kind.MIDYEAR:  # it decides nothing, so only what gives points is due
