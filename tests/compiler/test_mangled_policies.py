@@ -4,11 +4,11 @@ from __future__ import annotations
 
 import re
 from functools import cache
-from pathlib import Path
 from random import Random
 
 import pytest
 from attrs import evolve
+from tests.docs.test_awards_page import PAGE
 from tests.engine.awards.blocs import bloc
 
 from covenant_rules._common.diagnostics import CovenantError
@@ -19,7 +19,6 @@ from covenant_rules._engine.awards.conclude import conclude
 from covenant_rules._engine.scoring.score import score
 from covenant_rules._explain.results.awards import conclusion_lines, why_lines
 
-PAGE = Path(__file__).parents[2] / "docs" / "awards.md"
 ODD = ["none", "any", "0", "-1", "1000000", "1e9", "~", "[]", "{}", '""', "next", '">= 0 %"', '"80 ..< 70"']
 # The page has these conditions only in its table.
 MORE_CONDITIONS = """\
@@ -40,7 +39,7 @@ facts:
 
 @cache
 def examples() -> tuple[str, ...]:
-    shown = re.findall(r"```yaml awards\.yaml\n(.*?)```", PAGE.read_text(encoding="utf-8"), re.DOTALL)
+    shown = re.findall(r"```yaml awards\.yaml\n(.*?)```", PAGE, re.DOTALL)
     return (*shown, MORE_CONDITIONS)
 
 

@@ -13,7 +13,9 @@ from covenant_rules._engine.scoring.score import score
 from covenant_rules._explain.results.awards import conclusion_lines
 
 DOCS = Path(__file__).parents[2] / "docs"
-PAGE = (DOCS / "awards.md").read_text(encoding="utf-8")
+PAGE = "".join(
+    path.read_text(encoding="utf-8") for path in (DOCS / "awards.md", Path(__file__).with_name("award_examples.txt"))
+)
 PAGES = {"en": PAGE, "vi": (DOCS / "vi" / "khen-thuong.md").read_text(encoding="utf-8")}
 EXAMPLES = [
     (language, *found)
@@ -38,4 +40,4 @@ def test_no_example_is_left_out() -> None:
     """Every awards.yaml of the page is followed by what it concludes."""
     for language, page in PAGES.items():
         ran = [one for one in EXAMPLES if one[0] == language]
-        assert len(ran) == page.count("```yaml awards.yaml") == {"en": 15, "vi": 6}[language]
+        assert len(ran) == page.count("```yaml awards.yaml") == {"en": 15, "vi": 4}[language]

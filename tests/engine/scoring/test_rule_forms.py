@@ -19,7 +19,7 @@ from covenant_rules._load.year_files import Files
 
 ROOT = Path(__file__).parents[3]
 SPECS = ROOT / "specs" / "rule-forms"
-GUIDE = (ROOT / "docs" / "covenant.md").read_text(encoding="utf-8")
+GUIDE = (ROOT / "specs" / "README.md").read_text(encoding="utf-8")
 FORMS = sorted(path.name for path in SPECS.iterdir())
 # These try figures far from all others, or a report that was never sent, on purpose.
 ODD_FIGURES = {"R08": ["W421"], "R17": ["W421"], "R18": ["W529"], "R23": ["W421"], "R29": ["W421"]}

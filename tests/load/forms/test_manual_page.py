@@ -13,7 +13,7 @@ from covenant_rules._office.cli import run
 @pytest.mark.slow
 @pytest.mark.parametrize("name", ["forms.md", "vi/bieu-mau.md"])
 def test_the_pages_about_forms_are_true(tmp_path, monkeypatch, name):
-    """Forms are made, filled and read as the page shows, in its language."""
+    """Forms are made, and tables are read, as the page shows, in its language."""
     (tmp_path / "work").mkdir()
     monkeypatch.chdir(tmp_path / "work")
     reader = Reader.in_(tmp_path / "work", tmp_path)
@@ -21,7 +21,7 @@ def test_the_pages_about_forms_are_true(tmp_path, monkeypatch, name):
     for block in blocks(DOCS / name):
         reader.follow(block)
         done.append(block.language)
-    assert done == ["bash", "text", "console", "yaml"] + ["csv", "console"] * 5
+    assert done == ["bash", "yaml"] + ["csv", "console"] * 3
 
 
 @pytest.mark.slow

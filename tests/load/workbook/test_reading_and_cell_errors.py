@@ -8,7 +8,7 @@ from fractions import Fraction
 
 import openpyxl
 import pytest
-from tests.docs.pages import DOCS, blocks
+from tests.docs.pages import DOCS
 from tests.load.forms import person
 
 from covenant_rules._common.language import words
@@ -161,10 +161,19 @@ CLASSES = [
 ]
 
 
-def ballot(page):
-    """Return the row of a ballot as a page about the workbook shows it."""
-    how, result = (block.text for block in blocks(DOCS / page) if block.kind == "text")
-    return {SORT: "Bỏ phiếu", TITLE: "Suy tôn", "Kết quả, danh sách": result, "Quy định khác": how}
+def ballot():
+    """Return the row of a ballot among five members, with its votes."""
+    how = [
+        "thành viên: 5",
+        "tính trên số: có mặt",
+        "tỷ lệ thông qua: > 50 %",
+        "hình thức: bỏ phiếu kín",
+        "gửi phiếu bằng văn bản: không",
+        "tỷ lệ dự họp: >= 2/3",
+        "dự họp đếm số: có mặt",
+    ]
+    result = "có mặt: 5\nXã Tân Hòa: 4\nXã An Bình: 1"
+    return {SORT: "Bỏ phiếu", TITLE: "Suy tôn", "Kết quả, danh sách": result, "Quy định khác": "\n".join(how)}
 
 
 def general(folder, **values):
@@ -188,9 +197,7 @@ def test_names_alone_make_units_and_awards(folder):
         {"Tên đơn vị": "Xã Tân Hòa", "Có từ ngày": "01/07/2026", "Sáp nhập từ": "Xã Hòa Bình, Xã Hòa An"},
     ]
     person.type_rows(folder / "covenant.xlsx", "Đơn vị", units)
-    person.type_rows(
-        folder / "covenant.xlsx", "Xếp loại, khen thưởng", [*CLASSES, ballot("import.md"), award("xếp loại: Tốt")]
-    )
+    person.type_rows(folder / "covenant.xlsx", "Xếp loại, khen thưởng", [*CLASSES, ballot(), award("xếp loại: Tốt")])
     (missing,) = check(folder, registry=CORE)
     assert (missing.code, missing.span.sheet.name) == ("E878", "Quy định chung")
     general(folder)
@@ -222,7 +229,7 @@ def test_the_conditions_that_a_page_shows_are_read(folder, page, classes):
     person.type_rows(
         folder / "covenant.xlsx", "Đơn vị", [{"Tên đơn vị": f"Xã {one}"} for one in ("Tân Hòa", "An Bình")]
     )
-    person.type_rows(folder / "covenant.xlsx", "Xếp loại, khen thưởng", [*CLASSES, ballot(page), award(text)])
+    person.type_rows(folder / "covenant.xlsx", "Xếp loại, khen thưởng", [*CLASSES, ballot(), award(text)])
     general(folder, **{"awards.facts.violations": "không có"})
     assert inspect_files(Files.of(folder), CORE).require_bloc().awards.awards[0].when == (
         Measured("rank", Band(Fraction(1), Fraction(1))),
