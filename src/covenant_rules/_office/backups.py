@@ -25,16 +25,7 @@ def write_document(path: Path, data: bytes, backups: Backups) -> None:
         WriteError: the file cannot be written; an existing file is unchanged.
     """
     is_edited = path.suffix.lower() in _EDITABLE and not _is_as_written(path)
-    _write(path, data, backups if is_edited else None)
-
-
-def write_keeping_old(path: Path, data: bytes, backups: Backups) -> None:
-    """Write a file that people work in. Whatever else is in its place is kept.
-
-    Raises:
-        WriteError: the file cannot be written; an existing file is unchanged.
-    """
-    _write(path, data, backups)
+    write_keeping_old(path, data, backups if is_edited else None)
 
 
 def write_over_form(path: Path, data: bytes, backups: Backups) -> None:
@@ -45,10 +36,10 @@ def write_over_form(path: Path, data: bytes, backups: Backups) -> None:
     """
     from covenant_rules._load.forms.stored_forms import stored_form  # noqa: PLC0415  (`score` reads no form)
 
-    _write(path, data, backups if stored_form(path).has_entries else None)
+    write_keeping_old(path, data, backups if stored_form(path).has_entries else None)
 
 
-def _write(path: Path, data: bytes, backups: Backups | None) -> None:
+def write_keeping_old(path: Path, data: bytes, backups: Backups | None) -> None:
     """Write *data* atomically. With *backups*, another file at *path* is moved aside, and its mode is kept."""
     try:
         if backups is None or not _would_be_lost(path, data):

@@ -5,13 +5,13 @@ from __future__ import annotations
 from covenant_rules._common.diagnostics import ReportError, diagnostic, did_you_mean
 from covenant_rules._engine.awards.conclude import Conclusions, conclude
 from covenant_rules._engine.awards.reasons import Verdict
-from covenant_rules._engine.compiled.bloc import resolve_title_to_id, unknown_unit_error
+from covenant_rules._engine.compiled.bloc import resolve_title_to_id
 from covenant_rules._engine.scoring.score import score
 from covenant_rules._explain.results.awards import conclusion_lines, why_lines
 from covenant_rules._explain.results.data import awards_json
 from covenant_rules._load.year_files import Files
 from covenant_rules._office.cli import options, screen
-from covenant_rules._office.cli.blocs import opened, show_warnings
+from covenant_rules._office.cli.blocs import known_unit, opened, show_warnings
 from covenant_rules._office.cli.codes import NO_AWARDS
 
 UNKNOWN_AWARD = "E897"
@@ -66,9 +66,7 @@ def _find_verdict(conclusions: Conclusions, unit: str, award: str) -> Verdict:
     titles = {result.card.unit: result.card.title for result in conclusions.standings}
     titles |= {person.person: person.title for person in conclusions.policy.year.people}
     candidates = {verdict.who: titles[verdict.who] for verdict in conclusions.verdicts}
-    unit = resolve_title_to_id(unit, candidates)
-    if unit not in candidates:
-        raise ReportError(unknown_unit_error(unit, candidates))
+    unit = known_unit(unit, candidates)
     awards = [verdict.name for verdict in conclusions.verdicts if verdict.who == unit]
     award = resolve_title_to_id(award, {name: conclusions.policy.title(name) for name in awards})
     if award not in awards:

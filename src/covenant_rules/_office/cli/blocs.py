@@ -3,15 +3,15 @@
 from __future__ import annotations
 
 import sys
-from collections.abc import Iterable, Iterator
+from collections.abc import Iterable, Iterator, Mapping
 from contextlib import contextmanager, redirect_stdout
 from pathlib import Path
 
 from attrs import evolve
 
-from covenant_rules._common.diagnostics import Diagnostic, SpecError
-from covenant_rules._common.language import Language
-from covenant_rules._engine.compiled.bloc import Bloc
+from covenant_rules._common.diagnostics import Diagnostic, ReportError, SpecError
+from covenant_rules._common.language import Language, Text
+from covenant_rules._engine.compiled.bloc import Bloc, resolve_title_to_id, unknown_unit_error
 from covenant_rules._engine.rules.registry import Registry
 from covenant_rules._load.changed_files import FileHashes
 from covenant_rules._load.loader import Loaded, inspect_files
@@ -73,3 +73,11 @@ def show_warnings(warnings: Iterable[Diagnostic], language: Language) -> None:
     affecting = [warning for warning in dict.fromkeys(warnings) if warning.affects_results]
     if affecting:
         show(affecting, language)
+
+
+def known_unit(name: str, titles: Mapping[str, Text]) -> str:
+    """Return the id of the unit that has this id or title; refuse any other *name*."""
+    unit = resolve_title_to_id(name, titles)
+    if unit not in titles:
+        raise ReportError(unknown_unit_error(unit, titles))
+    return unit

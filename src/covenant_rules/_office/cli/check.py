@@ -17,13 +17,14 @@ from covenant_rules._load.folder_search import covenant_beside, folders_under
 from covenant_rules._load.loader import all_diagnostics, inspect_files
 from covenant_rules._load.year_files import Files, covenant_file_in
 from covenant_rules._office.cli.blocs import installed_rules
+from covenant_rules._office.cli.options import Lang
 from covenant_rules._office.cli.screen import CLEAN, ERRORS, language_of, show, write
 
 
 def check_command(
     *paths: Path,
     prove: bool = False,
-    lang: Language | None = None,
+    lang: Lang = None,
     format: Literal["text", "json"] = "text",  # noqa: A002
 ) -> int:
     """Check covenants, registrations and reports for errors.
@@ -36,8 +37,6 @@ def check_command(
         Folders or covenant.yaml files; a folder of folders is searched.
     prove
         Also prove that totals keep their limits, nobody loses by doing better, and each criterion can be met in full.
-    lang
-        Language: vi or en.
     format
         text for people, json for programs.
     """

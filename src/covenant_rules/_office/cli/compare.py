@@ -13,12 +13,13 @@ from cyclopts import Parameter
 from covenant_rules._common.atomic_write import write_atomically
 from covenant_rules._common.diagnostics import ReportError, diagnostic, did_you_mean
 from covenant_rules._common.language import say
-from covenant_rules._engine.compiled.bloc import resolve_title_to_id, unknown_unit_error
+from covenant_rules._explain.results.data import json_document
 from covenant_rules._load.loader import inspect_files
 from covenant_rules._load.year_files import Files, is_workbook
 from covenant_rules._office.cli import options, screen
-from covenant_rules._office.cli.blocs import installed_rules, opened, show_warnings
+from covenant_rules._office.cli.blocs import installed_rules, known_unit, opened, show_warnings
 from covenant_rules._office.cli.codes import UNSUPPORTED_FILE_TYPE
+from covenant_rules._office.data.analysis import impact_data, review_data, scenarios_data
 
 # The method with which a data frame writes each kind of file.
 FRAME_WRITERS = {"csv": "write_csv", "parquet": "write_parquet", "arrow": "write_ipc"}
@@ -52,8 +53,6 @@ def diff_command(
         One file of registrations for both editions.
     """
     from covenant_rules._analysis.impact import compare_editions  # noqa: PLC0415  (used here alone)
-    from covenant_rules._explain.results.data import json_document  # noqa: PLC0415
-    from covenant_rules._office.data.analysis import impact_data  # noqa: PLC0415
     from covenant_rules._office.terminal.impact import print_impact  # noqa: PLC0415
 
     language = screen.language_of(lang)
@@ -114,17 +113,13 @@ def review_command(
         An earlier file of reports to compare one stage with.
     """
     from covenant_rules._analysis.review import review_against_earlier, review_stages  # noqa: PLC0415  (used here alone)
-    from covenant_rules._explain.results.data import json_document  # noqa: PLC0415
-    from covenant_rules._office.data.analysis import review_data  # noqa: PLC0415
     from covenant_rules._office.terminal.review import print_review  # noqa: PLC0415
 
     language = screen.language_of(lang)
     with ExitStack() as open_blocs:
         bloc = open_blocs.enter_context(opened(Files.of(path), language=language))
         units = {registration.unit: registration.title for registration in bloc.registrations}
-        unit = None if unit is None else resolve_title_to_id(unit, units)
-        if unit is not None and unit not in units:
-            raise ReportError(unknown_unit_error(unit, units))
+        unit = None if unit is None else known_unit(unit, units)
         # Compare the stages of this year with each other, or else one stage with an earlier file of its reports.
         if against is None:
             names = None if stages is None else [name.strip() for name in stages.split(",")]
@@ -165,8 +160,6 @@ def what_if_command(  # noqa: PLR0913  (one for each option)
     """
     from covenant_rules._analysis.scenario_file import read_scenarios  # noqa: PLC0415  (used here alone)
     from covenant_rules._analysis.whatif import what_if  # noqa: PLC0415
-    from covenant_rules._explain.results.data import json_document  # noqa: PLC0415
-    from covenant_rules._office.data.analysis import scenarios_data  # noqa: PLC0415
     from covenant_rules._office.terminal.whatif import print_scenarios  # noqa: PLC0415
 
     files = Files.of(path, registrations=registrations, reports=reports)

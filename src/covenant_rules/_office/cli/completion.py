@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 import json
-from decimal import Decimal
 from pathlib import Path
 from typing import Literal
 
@@ -33,19 +32,13 @@ def schema_command(
         The file to write; without it the schema is printed.
     """
     schema = document_schema(document, installed_rules(), language_of(lang))
-    text = json.dumps(schema, ensure_ascii=False, indent=1, default=_decimal_as_float) + "\n"
+    # JSON can write a `Decimal` as a float, which prints with the same digits.
+    text = json.dumps(schema, ensure_ascii=False, indent=1, default=float) + "\n"
     if out is None:
         write(text)
     else:
         write_atomically(out, text.encode())
     return CLEAN
-
-
-def _decimal_as_float(value: object) -> object:
-    """Return a `Decimal` of the schema as a float, which JSON can write and which prints with the same digits."""
-    if isinstance(value, Decimal):
-        return float(value)
-    raise TypeError(type(value).__name__)
 
 
 def completion_command(

@@ -15,9 +15,14 @@ from covenant_rules._analysis.gains import compute_gains
 from covenant_rules._analysis.goals import Goal, seek_goal
 from covenant_rules._analysis.reasons import find_loss_reasons
 from covenant_rules._common.atomic_write import check_writable
-from covenant_rules._common.diagnostics import ReportError, diagnostic, did_you_mean
+from covenant_rules._common.diagnostics import (
+    ReportError,
+    diagnostic,
+    did_you_mean,
+    unknown_name_diagnostic,
+)
 from covenant_rules._common.language import Language, word
-from covenant_rules._engine.compiled.bloc import Bloc, resolve_title_to_id, unknown_unit_error
+from covenant_rules._engine.compiled.bloc import Bloc
 from covenant_rules._engine.compiled.covenant import criteria_of
 from covenant_rules._engine.formula.quantity import number_from_text
 from covenant_rules._engine.scoring.score import score
@@ -28,7 +33,7 @@ from covenant_rules._explain.results.ties import ties_by_unit
 from covenant_rules._load.office import find_office_file, read_office
 from covenant_rules._load.year_files import Files
 from covenant_rules._office.backups import write_document
-from covenant_rules._office.cli.blocs import opened
+from covenant_rules._office.cli.blocs import known_unit, opened
 from covenant_rules._office.cli.codes import NO_AWARDS, UNSUPPORTED_FILE_TYPE
 from covenant_rules._office.cli.options import Folder, Lang, Reports, Stage
 from covenant_rules._office.cli.screen import (
@@ -112,7 +117,7 @@ def explain_command(  # noqa: PLR0913  (one argument is one option of the comman
         raise ReportError(diagnostic(NOTES_DO_NOT_APPLY))
     with opened(Files.of(path, reports=reports), language=language, with_advice=is_page) as bloc:
         standings = score(bloc, stage=stage)
-    unit = _known_unit(standings, unit)
+    unit = known_unit(unit, {result.card.unit: result.card.title for result in standings})
     _check_criterion(bloc, criterion)
     if out is not None:
         # A file holds the account alone, without advice.
@@ -185,15 +190,6 @@ def _closing_remarks(
     return "".join(f"{remark.in_(language)}\n" for remark in remarks)
 
 
-def _known_unit(standings: Standings, name: str) -> str:
-    """Return the id of the unit with that id or title."""
-    units = {result.card.unit: result.card.title for result in standings}
-    unit = resolve_title_to_id(name, units)
-    if unit not in units:
-        raise ReportError(unknown_unit_error(unit, units))
-    return unit
-
-
 def _check_criterion(bloc: Bloc, name: str | None) -> None:
     """Refuse the id of a content or criterion that the covenant does not have."""
     nodes = bloc.covenant.nodes
@@ -241,12 +237,7 @@ def _check_class(bloc: Bloc, name: str) -> None:
         raise ReportError(diagnostic(NO_AWARDS))
     known = [rule.id for rule in bloc.awards.classes]
     if name not in known:
+        what = word("files.what_class")
         raise ReportError(
-            diagnostic(
-                UNKNOWN_CLASS,
-                what=word("files.what_class"),
-                name=name,
-                names=", ".join(known) or "—",
-                suggestion=did_you_mean(name, known),
-            )
+            unknown_name_diagnostic(UNKNOWN_CLASS, None, name=name, names=known, what=what)
         )

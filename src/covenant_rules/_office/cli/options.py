@@ -1,7 +1,4 @@
-"""The options that commands have in common.
-
-`score` and `check` do not use these, since they must load without the parser: see `dispatch`.
-"""
+"""The options that commands have in common."""
 
 from __future__ import annotations
 

@@ -25,6 +25,7 @@ from covenant_rules._common.diagnostics import (
     did_you_mean,
     install_extra_advice,
     render,
+    unknown_name_diagnostic,
 )
 from covenant_rules._common.language import Language, Text, say, word
 from covenant_rules._common.semantics import REAL_VALUES
@@ -128,10 +129,7 @@ def show_command(name: str, *, as_json: Json = False, lang: Lang = None) -> int:
         raise PluginError(faults)
     if sector is None:
         known = [plugin.sector for plugin in registry.plugins]
-        suggestion = did_you_mean(name, known)
-        sectors = ", ".join(known)
-        problem = diagnostic(UNKNOWN_SECTOR, sector=name, sectors=sectors, suggestion=suggestion)
-        raise PluginError([problem])
+        raise PluginError(unknown_name_diagnostic(UNKNOWN_SECTOR, None, sector=name, sectors=known))
     if as_json:
         _print_json(_sector_data(sector))
     else:

@@ -41,9 +41,8 @@ def recode_command(
     except UnicodeDecodeError as error:
         raise ReportError(diagnostic(NOT_IN_CODE_PAGE, file=file, code_page=code_page)) from error
     with screen.backing_up(language, advice=word("outputs.check_names")) as backups:
-        write_keeping_old(
-            file, text.encode("utf-8-sig"), backups
-        )  # Excel needs the byte order mark
+        # Excel needs the byte order mark.
+        write_keeping_old(file, text.encode("utf-8-sig"), backups)
     screen.write(say("commands.written_2", language, file) + "\n")
     return screen.CLEAN
 

@@ -74,14 +74,15 @@ def record_command(  # noqa: PLR0913  (one for each option)
     sign
         A private key, made by keygen, to sign the record with.
     """
+    language = screen.language_of(lang)
     previous_record = None if previous is None else read_record(previous)
     private_key = None if sign is None else read_record_bytes(sign)
     files = Files.of(path, registrations=registrations, reports=reports)
-    with opened(files, language=screen.language_of(lang)) as bloc:
+    with opened(files, language=language) as bloc:
         record = make_record(bloc, installed_rules(), stage=stage, at=at, previous=previous_record)
     # The user should see the warnings on the classes and awards that go on record.
     if bloc.awards is not None:
-        show_warnings(conclude(score(bloc, stage=stage)).warnings, screen.language_of(lang))
+        show_warnings(conclude(score(bloc, stage=stage)).warnings, language)
 
     def with_signature(unsigned: Record) -> Record:
         if private_key is None:
@@ -93,9 +94,7 @@ def record_command(  # noqa: PLR0913  (one for each option)
         out, record = append_record(chain, record, with_signature)
     elif out is not None:
         record = with_signature(record)
-        with screen.backing_up(
-            screen.language_of(lang), advice=word("outputs.old_record")
-        ) as backups:
+        with screen.backing_up(language, advice=word("outputs.old_record")) as backups:
             write_keeping_old(out, serialize_record(record), backups)
     screen.write(f"{out}: {record.hash}\n")
     return screen.CLEAN

@@ -13,6 +13,7 @@ from pathlib import Path
 from typing import Literal, cast
 
 from attrs import evolve
+from cyclopts import CycloptsError
 
 from covenant_rules._common.atomic_write import check_writable
 from covenant_rules._common.diagnostics import Diagnostic, diagnostic
@@ -25,7 +26,7 @@ from covenant_rules._load.folder_search import Folder, folders_under
 from covenant_rules._load.loader import inspect_files
 from covenant_rules._load.year_files import Files, covenant_file_in
 from covenant_rules._office.backups import write_document
-from covenant_rules._office.cli import screen
+from covenant_rules._office.cli import options, screen
 from covenant_rules._office.cli.blocs import installed_rules, scorable_bloc, show_warnings
 from covenant_rules._office.formats import Format, format_names, format_of, require_file_format
 
@@ -41,27 +42,9 @@ def _known_format(name: str, language: Language) -> Format:
     """
     output_format = format_of(name)
     if output_format is None or not output_format.printed:
-        from cyclopts import CycloptsError  # noqa: PLC0415  (this command also runs without the parser)
-
         choices = say("commands.formats", language, ", ".join(format_names(filed=False)))
         raise CycloptsError(msg=f'Invalid value "{name}" for --format. {choices}')
     return output_format
-
-
-def _check_is_csv(out: Path | None, language: Language) -> None:
-    """Raise CycloptsError unless `--out` names a CSV file, the only kind that `--bom` is for."""
-    if out is None or out.suffix.lower() != ".csv":
-        from cyclopts import CycloptsError  # noqa: PLC0415
-
-        raise CycloptsError(msg=say("commands.bom_needs_csv", language))
-
-
-def _check_jobs(jobs: int | None, language: Language) -> None:
-    """Raise CycloptsError unless `--jobs` is a number of processes."""
-    if jobs is not None and jobs < 1:
-        from cyclopts import CycloptsError  # noqa: PLC0415
-
-        raise CycloptsError(msg=say("folders.jobs", language))
 
 
 def _folders_inside(path: Path) -> list[Folder]:
@@ -81,25 +64,25 @@ def _refused_options(
 
     These are the options *of_one_bloc*, and any `--format` but table, csv and json; with `--out`, any but table.
     """
-    options = [f"--{name}" for name, value in of_one_bloc.items() if value is not None]
+    names = [f"--{name}" for name, value in of_one_bloc.items() if value is not None]
     formats = ("table", "csv", "json") if out is None else ("table",)
     if printed_format not in formats:
-        options.append(f"--format {printed_format}")
-    return [diagnostic(NOT_FOR_MANY_FOLDERS, option=option, folder=path) for option in options]
+        names.append(f"--format {printed_format}")
+    return [diagnostic(NOT_FOR_MANY_FOLDERS, option=option, folder=path) for option in names]
 
 
 def score_command(  # noqa: PLR0913  (each is an option of the command)
     path: Path,
     *,
-    stage: str | None = None,
+    stage: options.Stage = None,
     period: str | None = None,
-    reports: Path | None = None,
-    registrations: Path | None = None,
+    reports: options.Reports = None,
+    registrations: options.Registrations = None,
     format: str = "table",  # noqa: A002
     out: Path | None = None,
     bom: bool = False,
     jobs: int | None = None,
-    lang: Language | None = None,
+    lang: options.Lang = None,
 ) -> int:
     """Score every unit of a bloc-year and rank them.
 
@@ -110,14 +93,8 @@ def score_command(  # noqa: PLR0913  (each is an option of the command)
     path
         The folder of the bloc-year, or its covenant.yaml. A folder of folders gives one table of all, as
         .xlsx, .csv or .json.
-    stage
-        Which reports to score, such as half_year or final.
     period
         A part of the year to score alone: a period, q1 to q4, h1, h2, or FIRST..LAST.
-    reports
-        A file or folder of reports to use instead of the bloc-year's own.
-    registrations
-        A file of registrations to use instead of the bloc-year's own.
     format
         table for people, json or csv for programs, or what an installed package adds.
     out
@@ -127,14 +104,13 @@ def score_command(  # noqa: PLR0913  (each is an option of the command)
         Begin the CSV file of --out with a byte order mark, so that Excel shows its accents.
     jobs
         How many processes score a folder of folders; by default one for each core.
-    lang
-        Language: vi or en.
     """
     language = screen.language_of(lang)
     printed_format = _known_format(format, language)
-    if bom:
-        _check_is_csv(out, language)
-    _check_jobs(jobs, language)
+    if bom and (out is None or out.suffix.lower() != ".csv"):
+        raise CycloptsError(msg=say("commands.bom_needs_csv", language))
+    if jobs is not None and jobs < 1:
+        raise CycloptsError(msg=say("folders.jobs", language))
     # A folder of folders gives one table of all their units, in a way of its own.
     if folders := _folders_inside(path):
         from covenant_rules._office.cli.score_folders import score_many  # noqa: PLC0415  (one bloc needs no workers)
