@@ -302,7 +302,7 @@ def _place_of_signed_target(number: _Number, document: Document, signed: Documen
     target = number.checker.target
     for key in (target.line.id, number.criterion.id):
         path = ("units", number.position, "targets", key, target.setting)
-        if isinstance(_value_at(signed, path), Scalar):
+        if isinstance(signed.at(path), Scalar):
             return signed.places.of(path)
     _, place = _find_written(number, document, signed)
     return place
@@ -374,7 +374,7 @@ def _find_written(number: _Number, document: Document, signed: Document) -> tupl
     for file, start in searched:
         matches = [
             (path, text)
-            for path, text in _texts(_value_at(file, start), start)
+            for path, text in _texts(file.at(start), start)
             if _is_setting(path) and _may_mean(text, number.value)
         ]
         if matches:
@@ -399,17 +399,6 @@ def _may_mean(text: str, value: Fraction) -> bool:
     """Say whether the digits in *text* give *value*, with either a point or a comma as the decimal mark."""
     digits, _ = split_amount(text)
     return value in numbers_by_decimal_mark(digits).values()
-
-
-def _value_at(document: Document, path: PathKey) -> Plain:
-    """Return the value at *path*, or an empty list if there is none."""
-    value: Any = document.value
-    try:
-        for key in path:
-            value = value[key]
-    except (LookupError, TypeError):
-        return []
-    return value  # type: ignore[no-any-return]
 
 
 def _texts(value: Plain, path: PathKey) -> Iterator[tuple[PathKey, str]]:
@@ -461,7 +450,7 @@ def _check_tables(
             if _is_worded_as_percent(wording, highest):
                 continue
             # A per cent sign in any key or value of the written table shows that it is meant so.
-            texts = _texts(_value_at(document, line_path), line_path)
+            texts = _texts(document.at(line_path), line_path)
             entries = (f"{path[-1]} {text}" for path, text in texts if setting in path)
             if not any("%" in entry for entry in entries):
                 at = document.places.of((*line_path, "with", setting), key=True)

@@ -24,7 +24,7 @@ from covenant_rules._common.stages import stage_key
 from covenant_rules._compiler.documents.in_memory import Given
 from covenant_rules._engine.compiled.bloc import Bloc
 from covenant_rules._engine.compiled.switches import id_at_period
-from covenant_rules._engine.formula.quantity import Quantity, Unit, day_text, unambiguous_text
+from covenant_rules._engine.formula.quantity import UNITS_IN_WORDS, Quantity, unambiguous_text
 from covenant_rules._engine.formula.typed_numbers import (
     TWO_READINGS,
     has_percent_sign,
@@ -35,6 +35,7 @@ from covenant_rules._load.reports.absent_zeros import without_other_units
 from covenant_rules._load.reports.builder import attach_reports
 from covenant_rules._load.reports.form_layout import NO, Kind, answers_by_key, kind_of_key
 from covenant_rules._load.reports.locating import special_keys
+from covenant_rules._load.reports_csv import report_value_text
 from covenant_rules._load.tabular.cells import Cell, expand_bundles
 from covenant_rules._load.tabular.labels import TASK_NUMBERS
 from covenant_rules._load.tabular.task_lists import SUMS, Task, total_rows
@@ -162,16 +163,8 @@ def _without_task_sums(
 
 def _spell(value: Fraction | str | None, quantity: Quantity | None) -> str:
     """Return a value as text that has only one reading: a date, a level's name, `có` or `không`, or a number."""
-    if not isinstance(value, Fraction):
-        return value or ""
-    match quantity:
-        case Quantity(unit=Unit.DATE):
-            return day_text(value)
-        case Quantity(unit=Unit.LEVEL, names=names):
-            return names[int(value)]
-        case Quantity(unit=Unit.YES_NO):
-            return "có" if value else "không"
-    return unambiguous_text(value)
+    is_in_words = quantity is not None and quantity.unit in UNITS_IN_WORDS
+    return report_value_text(value, quantity if is_in_words else None)
 
 
 def _figure_rows(bloc: Bloc, *, with_every_no: bool = False) -> Iterator[dict[str, str]]:

@@ -8,7 +8,7 @@ from __future__ import annotations
 
 import os
 import re
-from collections.abc import Callable, Iterator
+from collections.abc import Iterator
 from pathlib import Path
 from unicodedata import normalize
 
@@ -87,7 +87,9 @@ def _search(root: Path) -> dict[Path, Diagnostic | None]:
         obstacle = diagnostic("E590", folder=error.filename, reason=system_reason(error))
         missed[Path(error.filename)] = obstacle
 
-    for place, children, files in _walk(root, note_unreadable):
+    for name, children, files in os.walk(root, onerror=note_unreadable):
+        place = Path(name)
+        children[:] = [child for child in children if child not in _SKIPPED]
         # A folder with a covenant is a bloc-year. In any other, look for signs that one was missed.
         if COVENANT in files or WORKBOOK in files:
             years.add(place)
@@ -166,12 +168,3 @@ def _holds_reports(path: Path) -> bool:
     """Say whether *path* is a file of reports or holds one. Other software has folders `reports` too."""
     files = path.iterdir() if path.is_dir() else [path]
     return any(file.suffix.lower() in USUAL_SUFFIXES for file in files)
-
-
-def _walk(
-    root: Path, on_error: Callable[[OSError], None] | None = None
-) -> Iterator[tuple[Path, list[str], list[str]]]:
-    """Yield each folder with the names of its folders and files, as `os.walk` does, but skip backups and `__MACOSX`."""
-    for place, folders, files in os.walk(root, onerror=on_error):
-        folders[:] = [name for name in folders if name not in _SKIPPED]
-        yield Path(place), folders, files

@@ -14,6 +14,7 @@ from typing import TYPE_CHECKING, Any
 from covenant_rules._common.diagnostics import Diagnostic, Span, diagnostic
 from covenant_rules._compiler.documents.problems import Document, PathKey, Places
 from covenant_rules._engine.model.values import python_values
+from covenant_rules._load.reports.covers import Key
 from covenant_rules._load.tabular.cells import INVALID, Cell, expand_bundles
 from covenant_rules._load.tabular.grid import Grid
 
@@ -118,7 +119,7 @@ def _moved_number_in(key: str, places: Places) -> str | None:
 
     If `1.2` has moved, that is so for the special row `points:1.2`, and for the measures `1.2` and `1.2-2`.
     """
-    special_row, name = _split_key(key)
+    special_row, name, _ = Key.of(key)
     if special_row not in ("", INVALID):  # all but a rejection name a criterion or its line
         number = name.partition("/")[0]
     elif ("measures", name) in places.cells:
@@ -128,13 +129,6 @@ def _moved_number_in(key: str, places: Places) -> str | None:
     else:  # a criterion's further measures have a suffix
         number = name.rpartition("-")[0]
     return number if number in places.moved else None
-
-
-def _split_key(key: str) -> tuple[str, str]:
-    """Return the kind of special row ("" for a figure) and the id: `points` and `1.2` for `points:1.2@h1`."""
-    without_period = key.partition("@")[0]
-    special_row, _, name = without_period.rpartition(":")
-    return special_row, name
 
 
 def _is_named_by_id(cell: Cell) -> bool:
@@ -149,5 +143,4 @@ def _is_named_by_id(cell: Cell) -> bool:
     label = origin.grid.merged_text(*position) if isinstance(origin.grid, Grid) else ""
     if not label:  # no title stands there, so only the key tells what the cell is for
         return True
-    _, bare_id = _split_key(cell.measure)
-    return bare_id in re.findall(r"[\w./-]+", label)
+    return Key.of(cell.measure).name in re.findall(r"[\w./-]+", label)

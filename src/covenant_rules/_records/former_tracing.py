@@ -45,7 +45,6 @@ class _FormerExpression(Expression):
     __gt__, __lt__ = _operator(Op.MORE), _operator(Op.MORE, swapped=True)
 
     __bool__ = __eq__ = __ne__ = __hash__ = __int__ = __index__ = __abs__ = __pow__ = _refuse
-    __bool__ = __eq__ = __ne__ = __hash__ = __int__ = __index__ = __abs__ = __pow__ = _refuse
     __mod__ = __rmod__ = __and__ = __rand__ = __or__ = __ror__ = _refuse
 
     def __getattr__(self, name: str) -> Never:

@@ -11,7 +11,7 @@ from contextlib import suppress
 from itertools import islice
 from pathlib import Path, PureWindowsPath
 
-from covenant_rules._common.diagnostics import CovenantError
+from covenant_rules._common.diagnostics import CovenantError, errors_among
 from covenant_rules._engine.compiled.bloc import Bloc
 from covenant_rules._engine.model.covenant import Covenant
 from covenant_rules._engine.model.links import Links
@@ -20,7 +20,7 @@ from covenant_rules._load.conversion import read
 from covenant_rules._load.year_files import COVENANT, LINKS, WORKBOOK, covenant_file_in
 from covenant_rules._records.chain import read_record
 from covenant_rules._records.record import Json
-from covenant_rules._records.source_comparison import compare_source, errors_among
+from covenant_rules._records.source_comparison import compare_source
 
 MOST_FOLDERS = 5_000
 

@@ -13,7 +13,7 @@ from itertools import zip_longest
 
 from attrs import evolve, field, frozen
 
-from covenant_rules._common.diagnostics import CovenantError, Diagnostic, diagnostic
+from covenant_rules._common.diagnostics import CovenantError, Diagnostic, diagnostic, errors_among
 from covenant_rules._common.language import Text
 from covenant_rules._common.semantics import SEMANTICS, undoing, undone
 from covenant_rules._engine.rules.editions import edition_name
@@ -36,7 +36,7 @@ from covenant_rules._records.misread_rules import as_released
 from covenant_rules._records.record import Difference, Json, Record, cut, first_difference
 from covenant_rules._records.results import comparable, results_of
 from covenant_rules._records.sectors import MALFORMED, applied_rules, restore_sectors
-from covenant_rules._records.source_comparison import CORRECTED, compare_sources, errors_among
+from covenant_rules._records.source_comparison import CORRECTED, compare_sources
 from covenant_rules._records.texts import load_texts
 
 DOES_NOT_LOAD = "E713"
@@ -71,7 +71,7 @@ class Reproduction:
     results_today: Json = None
 
     @property
-    def errors(self) -> list[Diagnostic]:
+    def errors(self) -> tuple[Diagnostic, ...]:
         """The diagnostics by which the record does not verify."""
         return errors_among(self.diagnostics)
 

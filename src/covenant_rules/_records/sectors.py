@@ -8,7 +8,7 @@ from __future__ import annotations
 
 import json
 import re
-from collections.abc import Iterator, Mapping
+from collections.abc import Iterable, Iterator, Mapping
 from datetime import date
 from fractions import Fraction
 from functools import cache
@@ -170,10 +170,10 @@ def _plugin(
     sector_id: str,
     title: Text,
     origin: Origin,
-    rules: list[Rule],
-    measures: list[Measure],
-    profiles: list[Profile],
-    ready: list[Ready],
+    rules: Iterable[Rule],
+    measures: Iterable[Measure],
+    profiles: Iterable[Profile],
+    ready: Iterable[Ready],
 ) -> Plugin:
     """Return a plugin whose sector has only these members."""
     oldest_first = sorted(rules, key=lambda rule: (rule.id, rule.edition))
@@ -277,9 +277,9 @@ def _restore_sector(sector_id: str, stored: Json) -> Plugin:
         sector.title,
         sector.origin,
         rules,
-        [*sector.measures],
-        [*sector.profiles],
-        [*sector.ready],
+        sector.measures,
+        sector.profiles,
+        sector.ready,
     )
 
 

@@ -2,15 +2,15 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterable, Iterator, Mapping
+from collections.abc import Iterator, Mapping
 
 from attrs import evolve
 
 from covenant_rules._common.diagnostics import (
     CovenantError,
     Diagnostic,
-    Severity,
     diagnostic,
+    errors_among,
     unknown_name_diagnostic,
 )
 from covenant_rules._common.refusals import in_force
@@ -77,11 +77,6 @@ def compare_source(
         diagnostic(CORRECTED, name=correction.name, description=correction.description)
         for correction in decisive_corrections(corrections, lambda some: not errors_before(some))
     ]
-
-
-def errors_among(notes: Iterable[Diagnostic]) -> list[Diagnostic]:
-    """Return *notes* without the warnings."""
-    return [note for note in notes if note.severity is Severity.ERROR]
 
 
 def _registry_of_replay(registry: Registry) -> Registry:

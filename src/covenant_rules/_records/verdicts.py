@@ -12,7 +12,7 @@ from pathlib import Path
 
 from attrs import define, evolve, field
 
-from covenant_rules._common.diagnostics import CovenantError, Diagnostic, Severity
+from covenant_rules._common.diagnostics import CovenantError, Diagnostic, Severity, errors_among
 from covenant_rules._common.language import Language, Text, key_for_count, say, word
 from covenant_rules._engine.awards.evaluate import State
 from covenant_rules._engine.rules.registry import Registry
@@ -22,7 +22,7 @@ from covenant_rules._records.nearby_sources import find_sources
 from covenant_rules._records.record import LONGEST_NAME, Json, Record, cut
 from covenant_rules._records.reproduction import Reproduction, claimed_semantics, reproduce
 from covenant_rules._records.signing import PublicKey
-from covenant_rules._records.source_comparison import NOT_COMPARED, compare_source, errors_among
+from covenant_rules._records.source_comparison import NOT_COMPARED, compare_source
 
 MAX_UNITS_SHOWN = 200  # more than the communes of any province
 SWAPPED = frozenset({"E474", "E475", "E478", "E481"})  # other inputs, results, signer or signature
@@ -240,7 +240,7 @@ def _one_line(text: str) -> str:
     return " ".join(text[:LONGEST_NAME].split())
 
 
-def _outcome_of_comparison(errors: list[Diagnostic]) -> str:
+def _outcome_of_comparison(errors: tuple[Diagnostic, ...]) -> str:
     """Return the word for how a copy of a source compares with the record, given the *errors* of that comparison."""
     if not errors:
         return "compared"

@@ -31,14 +31,14 @@ def cut_out(document: Document, paths: Iterable[PathKey]) -> Document:
     edits: list[_Edit] = []
     keys_by_mapping: defaultdict[PathKey, set[Any]] = defaultdict(set)
     for path in paths:
-        parent = _value_at(document, path[:-1])
+        parent = document.at(path[:-1])
         if parent[path[-1]] == []:
             parent[path[-1]] = {}
             edits.append(text.empty_mapping(path))
         else:
             keys_by_mapping[path[:-1]].add(path[-1])
     for path, keys in keys_by_mapping.items():
-        mapping = _value_at(document, path)
+        mapping = document.at(path)
         edits += text.cuts(path, list(mapping), keys)
         for key in keys:
             del mapping[key], document.places.keys[*path, key], document.places.values[*path, key]
@@ -50,13 +50,6 @@ def cut_out(document: Document, paths: Iterable[PathKey]) -> Document:
                 return evolve(document, text=edited)
     # A cut beside a comment may have changed what the text says. It is then written anew, as a program's values are.
     return evolve(document, text=to_yaml_text(python_values(document.value), limit=sys.maxsize))
-
-
-def _value_at(document: Document, path: PathKey) -> Any:
-    value: Any = document.value
-    for key in path:
-        value = value[key]
-    return value
 
 
 class _Edit(NamedTuple):

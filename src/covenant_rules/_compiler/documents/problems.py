@@ -9,7 +9,7 @@ from functools import cached_property, lru_cache
 from io import BytesIO, TextIOWrapper
 from itertools import islice
 from pathlib import Path, PurePath
-from typing import TYPE_CHECKING, NamedTuple
+from typing import TYPE_CHECKING, Any, NamedTuple
 
 from attrs import evolve, field, frozen
 
@@ -224,6 +224,16 @@ class Document:
     value: Plain
     places: Places
     text: str = ""
+
+    def at(self, path: PathKey) -> Any:
+        """Return the value at *path*, or an empty list if there is none."""
+        value: Any = self.value
+        try:
+            for key in path:
+                value = value[key]
+        except (LookupError, TypeError):
+            return []
+        return value
 
 
 @frozen

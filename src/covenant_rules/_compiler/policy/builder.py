@@ -142,16 +142,20 @@ def _check_condition_count(shape: Awards, problems: Problems) -> bool:
 
     They are limited since each is tested on every unit.
     """
-    count = 0
+    for count, (path, _) in enumerate(_all_conditions(shape), 1):
+        if count > MOST_CONDITIONS:
+            problems.add(TOO_MANY_CONDITIONS, path, limit=MOST_CONDITIONS)
+            return False
+    return True
+
+
+def _all_conditions(shape: Awards) -> Iterator[tuple[PathKey, conditions.Condition]]:
+    """Yield every condition, nested ones too, after the path of the entry of `when` that it stands in."""
     for section in RULE_SECTIONS:
         for number, rule in enumerate(getattr(shape, section)):
             for position, condition in enumerate(rule.when):
-                count += len(list(conditions.walk_condition(condition)))
-                if count > MOST_CONDITIONS:
-                    path = (section, number, "when", position)
-                    problems.add(TOO_MANY_CONDITIONS, path, limit=MOST_CONDITIONS)
-                    return False
-    return True
+                for inner in conditions.walk_condition(condition):
+                    yield (section, number, "when", position), inner
 
 
 def _measures_by_period(bloc: Bloc) -> dict[str, Measure]:
@@ -199,27 +203,15 @@ def _quantity_over_year(quantity: Quantity, method: str, periods: int) -> Quanti
 
 def _check_fractions(shape: Awards, problems: Problems) -> None:
     """Refuse a condition whose limit in per cent may be a fraction, such as 0.9 for 90 %."""
-    conditions_by_rule = {
-        (section, number): rule.when
-        for section in RULE_SECTIONS
-        for number, rule in enumerate(getattr(shape, section))
-    }
-    for rule_path, when in conditions_by_rule.items():
-        for position, condition in enumerate(when):
-            for inner in conditions.walk_condition(condition):
-                # These two kinds of condition are in per cent of the standard points.
-                if isinstance(inner, conditions.Measured) and inner.what in ("percent", "weakest"):
-                    limit = max(inner.band.limits)
-                    if LEAST_SUSPECT_FRACTION <= limit < 1:
-                        path = (*rule_path, "when", position)
-                        own_help = word("fractions.in_condition").filled(limit * 100)
-                        problems.add(
-                            FRACTION_FOR_PERCENT,
-                            path,
-                            value=limit,
-                            meant=limit * 100,
-                            own_help=own_help,
-                        )
+    for path, condition in _all_conditions(shape):
+        # These two kinds of condition are in per cent of the standard points.
+        if isinstance(condition, conditions.Measured) and condition.what in ("percent", "weakest"):
+            limit = max(condition.band.limits)
+            if LEAST_SUSPECT_FRACTION <= limit < 1:
+                own_help = word("fractions.in_condition").filled(limit * 100)
+                problems.add(
+                    FRACTION_FOR_PERCENT, path, value=limit, meant=limit * 100, own_help=own_help
+                )
 
 
 def lint_limits(bloc: Bloc, problems: Problems) -> None:
