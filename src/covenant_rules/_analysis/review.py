@@ -13,10 +13,10 @@ from fractions import Fraction
 from functools import reduce
 from itertools import pairwise
 from operator import add
-from typing import TYPE_CHECKING
 
 from attrs import field, frozen
 
+from covenant_rules._common.language import Text
 from covenant_rules._common.stages import SELF, is_half_year, stages_in_order
 from covenant_rules._engine.compiled.bloc import Bloc, Registration, Report
 from covenant_rules._engine.compiled.covenant import (
@@ -32,9 +32,6 @@ from covenant_rules._engine.formula.tree import symbols
 from covenant_rules._engine.scoring.cards import score_units
 from covenant_rules._engine.scoring.report_checks import choose_stage, matching_stage
 from covenant_rules._engine.scoring.scorecard import Scorecard, Status
-
-if TYPE_CHECKING:
-    from covenant_rules._common.language import Text
 
 TOTAL, CONTENT, CRITERION, LINE = "total", "content", "criterion", "line"
 EARLIER, LATER = "earlier", "later"

@@ -9,7 +9,6 @@ from __future__ import annotations
 from collections.abc import Mapping
 from fractions import Fraction
 from pathlib import Path
-from typing import TYPE_CHECKING
 
 from attrs import frozen
 
@@ -24,10 +23,8 @@ from covenant_rules._common.diagnostics import SpecError
 from covenant_rules._compiler.documents.problems import PathKey, Problems
 from covenant_rules._compiler.documents.yaml_parser import read_yaml
 from covenant_rules._compiler.structuring import structure
+from covenant_rules._engine.compiled.bloc import Bloc
 from covenant_rules._engine.model.terms import Id  # read by cattrs
-
-if TYPE_CHECKING:
-    from covenant_rules._engine.compiled.bloc import Bloc
 
 
 @frozen

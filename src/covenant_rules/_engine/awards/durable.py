@@ -13,7 +13,7 @@ import json
 from collections.abc import Mapping, Sequence
 from fractions import Fraction
 from importlib import import_module
-from typing import TYPE_CHECKING, Any
+from typing import Any
 
 from attrs import evolve, field, frozen
 
@@ -26,6 +26,7 @@ from covenant_rules._engine.awards.evaluate import (
     outside,
     veto_condition,
 )
+from covenant_rules._engine.formula.interval import Interval
 from covenant_rules._engine.formula.table import Band
 from covenant_rules._engine.model.conditions import (
     AllOf,
@@ -37,9 +38,6 @@ from covenant_rules._engine.model.conditions import (
     OfUnit,
 )
 from covenant_rules._engine.model.policy import AwardRule, ClassRule
-
-if TYPE_CHECKING:
-    from covenant_rules._engine.formula.interval import Interval
 
 MODULE = "durable_rules_engine"
 MAX_COLUMNS = 50  # the engine bears at most 64 rules that one fact fires at once

@@ -8,10 +8,10 @@ from __future__ import annotations
 
 from collections.abc import Iterable, Iterator, Mapping, Sequence
 from functools import cached_property
-from typing import TYPE_CHECKING
 
 from attrs import evolve, field, frozen
 
+from covenant_rules._common.language import Text
 from covenant_rules._engine.awards.entrants import EXEMPT, POST
 from covenant_rules._engine.awards.numbers import Numbers
 from covenant_rules._engine.awards.phrases import (
@@ -22,18 +22,14 @@ from covenant_rules._engine.awards.phrases import (
     phrase,
     plain_text,
 )
+from covenant_rules._engine.compiled.bloc import Links
 from covenant_rules._engine.compiled.posts import lacking_parts
 from covenant_rules._engine.formula.interval import Interval
 from covenant_rules._engine.model.conditions import AllOf, Marked, Measured, walk_condition
-from covenant_rules._engine.model.policy import ALL
+from covenant_rules._engine.model.policy import ALL, AwardRule, Ballot, ClassRule, Due, Policy
 from covenant_rules._engine.scoring.evidence import evidence_of
-
-if TYPE_CHECKING:
-    from covenant_rules._common.language import Text
-    from covenant_rules._engine.compiled.bloc import Links
-    from covenant_rules._engine.model.policy import AwardRule, Ballot, ClassRule, Due, Policy
-    from covenant_rules._engine.scoring.scorecard import Scorecard
-    from covenant_rules._engine.scoring.standing import Result, Standings
+from covenant_rules._engine.scoring.scorecard import Scorecard
+from covenant_rules._engine.scoring.standing import Result, Standings
 
 YES, NO, MAYBE = Interval.of(1, 1), Interval.of(0, 0), Interval.of(0, 1)
 

@@ -11,13 +11,14 @@ from collections import Counter
 from collections.abc import Callable, Collection, Hashable, Iterable, Mapping, Sequence
 from fractions import Fraction
 from functools import partial
-from typing import TYPE_CHECKING, NamedTuple
+from typing import NamedTuple
 
 from attrs import evolve, field, frozen
 
 from covenant_rules._common.semantics import undone
 from covenant_rules._engine.awards.amounts import granted_amounts
 from covenant_rules._engine.awards.evaluate import State, Truth
+from covenant_rules._engine.awards.facts import Facts
 from covenant_rules._engine.awards.phrases import Phrase, phrase
 from covenant_rules._engine.awards.pools import Division, Pool, divide
 from covenant_rules._engine.awards.rivals import Rivals
@@ -36,9 +37,6 @@ from covenant_rules._engine.model.policy import (
     had_quorum,
 )
 from covenant_rules._engine.scoring.ranking import compared_total
-
-if TYPE_CHECKING:
-    from covenant_rules._engine.awards.facts import Facts
 
 FIXED_BASES = ("units", "ranked", "number", "registered", "group")  # no decision changes these
 BEHIND_ALL_RANKS = Interval.of(-(10**9), -(10**9))

@@ -7,24 +7,21 @@ from __future__ import annotations
 
 from collections.abc import Iterable, Iterator, Mapping
 from functools import cached_property, partial
-from typing import TYPE_CHECKING
 
 from attrs import evolve, frozen
 
 from covenant_rules._common.language import Language, Text, say, word
 from covenant_rules._common.stages import stage_name
+from covenant_rules._engine.awards.conclude import Conclusions
 from covenant_rules._engine.awards.evaluate import State
+from covenant_rules._engine.awards.reasons import ShareFound, Verdict
 from covenant_rules._engine.awards.words import share_text
+from covenant_rules._engine.model.policy import AwardRule, ClassRule, Policy
 from covenant_rules._explain.account.mid_year import mid_year_notice, title_at_stage
 from covenant_rules._explain.results.grounds import Grounds, names_of
 from covenant_rules._explain.results.own_reasons import OwnReasons
 from covenant_rules._explain.results.passed_over import PassedOver
 from covenant_rules._explain.results.tables import MAX_ACCOUNTS
-
-if TYPE_CHECKING:
-    from covenant_rules._engine.awards.conclude import Conclusions
-    from covenant_rules._engine.awards.reasons import ShareFound, Verdict
-    from covenant_rules._engine.model.policy import AwardRule, ClassRule, Policy
 
 SIGNS: Mapping[State, str] = {State.GIVEN: "✓", State.REFUSED: "✗", State.OPEN: "?"}
 

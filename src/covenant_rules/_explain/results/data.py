@@ -9,22 +9,20 @@ import json
 from collections import defaultdict
 from collections.abc import Iterable, Mapping, Sequence
 from fractions import Fraction
-from typing import TYPE_CHECKING, Any
+from typing import Any
 
 from attrs import fields, has
 
+from covenant_rules._common.diagnostics import Diagnostic
 from covenant_rules._common.language import Language, Text, exact_text
 from covenant_rules._common.progress import track_progress
 from covenant_rules._engine.awards.conclude import Conclusions, conclude
 from covenant_rules._engine.awards.evaluate import State
+from covenant_rules._engine.awards.reasons import Verdict
 from covenant_rules._engine.formula.interval import Interval
 from covenant_rules._engine.scoring.scorecard import STATUSES_WITH_KNOWN_TOTAL, Earned, Scorecard
+from covenant_rules._engine.scoring.standing import Position, Standings
 from covenant_rules._engine.scoring.subtotals import subtotals
-
-if TYPE_CHECKING:
-    from covenant_rules._common.diagnostics import Diagnostic
-    from covenant_rules._engine.awards.reasons import Verdict
-    from covenant_rules._engine.scoring.standing import Position, Standings
 
 _LISTED = ("stated", "missing", "vetoes", "open_vetoes", "because")
 MAX_TIE_LISTED = 50

@@ -14,7 +14,6 @@ from __future__ import annotations
 from collections.abc import Iterable, Iterator, Mapping, Sequence
 from fractions import Fraction
 from functools import cached_property
-from typing import TYPE_CHECKING
 
 from attrs import evolve, frozen
 
@@ -31,25 +30,21 @@ from covenant_rules._engine.awards.phrases import (
     Subjects,
     walk_phrase,
 )
-from covenant_rules._engine.awards.reasons import POINTS_ABOVE
+from covenant_rules._engine.awards.reasons import POINTS_ABOVE, Reason, Verdict
 from covenant_rules._engine.awards.words import condition_phrase
+from covenant_rules._engine.compiled.bloc import Links
 from covenant_rules._engine.compiled.links import column_key
 from covenant_rules._engine.compiled.titles import upper_first
 from covenant_rules._engine.formula.quantity import unambiguous_text
 from covenant_rules._engine.formula.table import Band
 from covenant_rules._engine.model.conditions import AllOf, Marked, Measured, walk_condition
-from covenant_rules._engine.model.policy import Order
+from covenant_rules._engine.model.links import Link
+from covenant_rules._engine.model.policy import AwardRule, ClassRule, Order
 from covenant_rules._explain.account.line_workings import vetoes_text
 from covenant_rules._explain.awards.clauses import condition_clause, failure_clause
 from covenant_rules._explain.awards.titled import TitledWording, veto_line_titles
 from covenant_rules._explain.results.tables import MAX_ACCOUNTS
 from covenant_rules._explain.results.winners import Winners, is_undivided, ranks_above
-
-if TYPE_CHECKING:
-    from covenant_rules._engine.awards.reasons import Reason, Verdict
-    from covenant_rules._engine.compiled.bloc import Links
-    from covenant_rules._engine.model.links import Link
-    from covenant_rules._engine.model.policy import AwardRule, ClassRule
 
 # The kinds of reasons, by the keys of their phrases.
 _VETOES = ("awards.vetoed", "awards.not_vetoed")

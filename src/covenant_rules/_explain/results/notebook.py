@@ -3,18 +3,15 @@
 from __future__ import annotations
 
 from html import escape
-from typing import TYPE_CHECKING
 
 from covenant_rules._common.language import Language, say
+from covenant_rules._engine.awards.conclude import Conclusions
+from covenant_rules._engine.scoring.standing import Standings
 from covenant_rules._explain.account.html_table import AccountRow, render_html_table
 from covenant_rules._explain.account.mid_year import title_at_stage
 from covenant_rules._explain.account.sums import RowKind
 from covenant_rules._explain.results.awards import conclusion_lines
 from covenant_rules._explain.results.tables import INCLUDED_IN_TOTAL, ranking_table, sort_best_first
-
-if TYPE_CHECKING:
-    from covenant_rules._engine.awards.conclude import Conclusions
-    from covenant_rules._engine.scoring.standing import Standings
 
 
 def standings_table(standings: Standings, language: Language) -> str:
