@@ -53,7 +53,7 @@ def signed_alike(bloc, stage):
             made = plan(fill(bloc.covenant, registration), key[1])
             groups.append((key, group := (made, [])))
         made, members = group
-        members.append((known_values(fill(bloc.covenant, registration), made.symbols(), evidence), card))
+        members.append((known_values(made.symbols(), evidence), card))
     return [group for _, group in groups]
 
 

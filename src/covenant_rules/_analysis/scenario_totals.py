@@ -163,7 +163,7 @@ class _Unit:
         """Return the range of each total in a scenario in which figures are missing."""
         calculation = self._open_calculation
         symbols = [formula for formula in calculation.nodes if isinstance(formula, Symbol)]
-        known = known_values(self.card.filled, symbols, bloc_evidence.of(self.card.unit))
+        known = known_values(symbols, bloc_evidence.of(self.card.unit))
         known |= {
             f"{_ASSUMED}{number}": point_interval(value) for number, value in enumerate(values)
         }
@@ -177,7 +177,7 @@ class _Unit:
         symbols = [formula for formula in order if isinstance(formula, Symbol)]
         known = {
             name: value.exact
-            for name, value in known_values(self.card.filled, symbols, self.evidence).items()
+            for name, value in known_values(symbols, self.evidence).items()
             if value.exact is not None and name not in self.split.changing_symbols
         }
         filled_in: dict[Node, Node] = {}

@@ -19,18 +19,16 @@ from covenant_rules._common.display import LONGEST_LIST, sanitised, truncated, t
 from covenant_rules._common.excerpts import row_label
 from covenant_rules._common.frozen import FrozenDict
 from covenant_rules._common.language import Language, Text, exact_text, word
-from covenant_rules._common.message_templates import Template, catalogue, template_of
+from covenant_rules._common.message_templates import catalogue, template_of
 from covenant_rules._common.rendering import (
     MAX_PROBLEMS,
-    MOST_ALIKE,
     MOST_LINES,
-    MOST_PLACES,
     is_remark,
     render,
     render_diagnostics,
     render_remark,
 )
-from covenant_rules._common.suggestions import LONGEST_NAME, MOST_COMPARED, MOST_NEAR, did_you_mean
+from covenant_rules._common.suggestions import LONGEST_NAME, did_you_mean
 from covenant_rules._common.system_errors import system_reason
 
 __all__ = [
@@ -38,11 +36,7 @@ __all__ = [
     "LONGEST_LIST",
     "LONGEST_NAME",
     "MAX_PROBLEMS",
-    "MOST_ALIKE",
-    "MOST_COMPARED",
     "MOST_LINES",
-    "MOST_NEAR",
-    "MOST_PLACES",
     "OWN_HELP",
     "CovenantError",
     "Diagnostic",
@@ -59,7 +53,6 @@ __all__ = [
     "Sheet",
     "Span",
     "SpecError",
-    "Template",
     "TooManyError",
     "UnknownRuleError",
     "UnknownUnitError",
@@ -269,22 +262,14 @@ class Diagnostic:
         text = template.in_(language)
         # These two depend on the computer where the message is read, so they are never stored.
         if "{install}" in text:
-            values["install"] = sanitised(_how_to_install(values["sector"]).in_(language))
+            from covenant_rules._common.installation import install_advice  # noqa: PLC0415  (commands start sooner)
+
+            values["install"] = sanitised(install_advice(values["sector"]).in_(language))
         if "{absent}" in text:
-            values["absent"] = _why_absent(values["sector"]).in_(language)
+            from covenant_rules._common.installation import absence_of  # noqa: PLC0415
+
+            values["absent"] = absence_of(values["sector"]).in_(language)
         return text.format_map(values)
-
-
-def _why_absent(sector: str) -> Text:
-    from covenant_rules._common.installation import absence_of  # noqa: PLC0415  (commands start sooner)
-
-    return absence_of(sector)
-
-
-def _how_to_install(sector: str) -> Text:
-    from covenant_rules._common.installation import install_advice  # noqa: PLC0415  (commands start sooner)
-
-    return install_advice(sector)
 
 
 def diagnostic(

@@ -76,10 +76,6 @@ class Tape:
         """Say yes once in *n* times."""
         return self.below(n) == n - 1
 
-    def maybe(self, make: Callable[[], T], n: int = 3) -> T | None:
-        """Return what *make* makes once in *n* times, else None."""
-        return make() if self.one_in(n) else None
-
     def number(self, low: int | Fraction, high: int | Fraction) -> Fraction:
         """Return a decimal number from *low* to *high*, often a whole one."""
         grain = Fraction(1) if self.below(2) == 0 else QUARTER

@@ -119,10 +119,8 @@ def band(low=None, high=None, *, with_low=True, with_high=True):
     ],
 )
 def test_a_band_as_a_reader_writes_it(written, vi, en):
-    """Limits with their signs, in the reader's decimals; a unit stands behind each number."""
+    """Limits with their signs, in the reader's decimals."""
     assert (band_text(written, "vi"), band_text(written, "en")) == (vi, en)
-    assert band_text(band(80, 90), "vi", " %") == "80 % ≤ … ≤ 90 %"
-    assert band_text(band(80, 80), "vi", " %") == "= 80 %"
 
 
 @pytest.mark.parametrize(

@@ -17,7 +17,7 @@ def test_every_number_of_a_card_equals_the_reference(seed):
     for evidence in map(every.of, every.registrations):
         compiled = compile_covenant(evidence.covenant, frozenset(evidence.report.stated))
         formulas = compiled.points
-        known = known_values(evidence.covenant, compiled.symbols, evidence)
+        known = known_values(compiled.symbols, evidence)
         outer = ranges(formulas.roots, known)
         places = formulas.calculation.results
         remaining = formulas.calculation.remaining(places, formulas.compute(evidence)[0])

@@ -5,9 +5,10 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable, Iterable, Iterator
+from collections.abc import Iterable, Iterator
 from datetime import date
 from fractions import Fraction
+from functools import partial
 from typing import TypeAlias
 
 from attrs import field, frozen
@@ -182,14 +183,9 @@ def plain_text(fragment: Fragment) -> Text:
     return Wording().text(fragment)
 
 
-def band_text(
-    band: Band, language: Language, unit: str = "", show: Callable[[Fraction], str] | None = None
-) -> str:
-    """Return a band as a reader writes it: `≥ 90`, `80 ≤ … < 90`; *show* words limits that are no numbers."""
-
-    def limit(value: Fraction) -> str:
-        return number_text(value, language) + unit if show is None else show(value)
-
+def band_text(band: Band, language: Language) -> str:
+    """Return a band as a reader writes it: `≥ 90`, `80 ≤ … < 90`."""
+    limit = partial(number_text, language=language)
     low, high = band.low, band.high
     if low is not None and low == high:
         return f"= {limit(low)}"

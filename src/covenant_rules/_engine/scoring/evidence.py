@@ -389,7 +389,7 @@ class UnitEvidence:
 
     def known_for(self, division: Division) -> Figures:
         """Return the unit's values for the figures and other variables under some entered points."""
-        return tuple(known_values(self.shared_covenant, division.inputs, self).values())
+        return tuple(known_values(division.inputs, self).values())
 
     def _entered_value(self, row: str, amount: str | None = None) -> Interval:
         """Return the points of a *row*, or an *amount* in them. A shared formula also has rows that the unit lacks."""
@@ -559,9 +559,7 @@ def aggregate_with(aggregate: str, own: Interval, others: Iterable[Interval]) ->
     return value_or_ranks if isinstance(value_or_ranks, Interval) else value_or_ranks(own)
 
 
-def known_values(
-    _covenant: Covenant, symbols: Sequence[Symbol], evidence: UnitEvidence
-) -> dict[str, Interval]:
+def known_values(symbols: Sequence[Symbol], evidence: UnitEvidence) -> dict[str, Interval]:
     """Return the value of every symbol of one unit, or the range that it may still take."""
     values = {}
     for symbol in symbols:
@@ -582,7 +580,7 @@ def value_of(measure: str, evidence: UnitEvidence) -> Interval:
         return limits if value is None else value
     # A computed figure is exact if all its inputs are, and else a range.
     formula, variables, calculate = _computed_figure(covenant, name, period or None)
-    known = known_values(covenant, variables, evidence)
+    known = known_values(variables, evidence)
     exact = {symbol: value.exact for symbol, value in known.items() if value.exact is not None}
     if len(exact) == len(known):
         (figure,) = calculate(exact)

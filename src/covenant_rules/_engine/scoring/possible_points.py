@@ -74,7 +74,7 @@ def can_exceed(bloc: Bloc, limit: Fraction) -> bool:
 
 def _known_before_reports(compiled: Compiled, evidence: UnitEvidence) -> dict[str, Interval]:
     """Return the range of every variable for a unit that has yet to report, without applying `when_missing: zero`."""
-    known = known_values(compiled.covenant, compiled.symbols, evidence)
+    known = known_values(compiled.symbols, evidence)
     for name, value in known.items():
         role, _key = split_variable_name(name)
         if role is Role.ABSENT:  # a line that gives 0 for lack of a figure may still get it
@@ -118,7 +118,7 @@ def compiled_for(
     compiled = compile_covenant(fill(bloc.covenant, registration), stated)
     evidence = UnitEvidence(evidence_of(bloc, report.stage), registration, report)
     variables = dict.fromkeys((*compiled.symbols, *step_symbols(compiled.formula)))
-    return compiled, known_values(compiled.covenant, tuple(variables), evidence)
+    return compiled, known_values(tuple(variables), evidence)
 
 
 def points_by_figures(evidence: UnitEvidence, node_key: str) -> Interval:
@@ -128,7 +128,7 @@ def points_by_figures(evidence: UnitEvidence, node_key: str) -> Interval:
     is_old_record = not formulas.skips_unused_branches  # its ranges are wider
     if has_figures or is_old_record:
         return formulas.evaluate(evidence).values()[0]
-    known = known_values(evidence.shared_covenant, _variables_beside_figures(formulas), evidence)
+    known = known_values(_variables_beside_figures(formulas), evidence)
     return _range_without_figures(formulas, *known.items())
 
 

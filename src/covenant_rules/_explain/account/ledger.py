@@ -419,7 +419,7 @@ class _Writer:
         self.evidence = evidence
         self.uncounted_period_suffixes = evidence.uncounted_period_suffixes  # such as `@h2`
         self.exempt = evidence.participation.exempt_throughout
-        self.known = known_values(prepared.covenant, prepared.symbols, evidence)
+        self.known = known_values(prepared.symbols, evidence)
         for switch, name in prepared.silent_switches.items():
             self.known[switch] = SWITCH_ON if name in silent else SWITCH_OFF
         self.values = values_of(prepared.roots, prepared.calculation, self.known)
