@@ -21,13 +21,14 @@ from covenant_rules._analysis.gains import (
 )
 from covenant_rules._engine.compiled.bloc import Bloc, fill
 from covenant_rules._engine.compiled.covenant import underlying_measures
+from covenant_rules._engine.compiled.switches import aggregated_measures
 from covenant_rules._engine.formula.interval import Interval
 from covenant_rules._engine.model.terms import Method
 from covenant_rules._engine.scoring.ranking import compared_total, rank
 from covenant_rules._engine.scoring.score import rank_cards, score
 from covenant_rules._engine.scoring.standing import Position, Result, Standings
 from covenant_rules._explain.advice.requirements import requirement_of
-from covenant_rules._explain.advice.rescoring import POINTS_ROOT, UnitValues, aggregated_measures
+from covenant_rules._explain.advice.rescoring import POINTS_ROOT, UnitValues
 from covenant_rules._explain.advice.search import FigureSearch, figure_searches
 
 if TYPE_CHECKING:

@@ -3,17 +3,13 @@
 from __future__ import annotations
 
 from covenant_rules._common.arguments import require_type
-from covenant_rules._common.diagnostics import (
-    ReportError,
-    UnknownUnitError,
-    diagnostic,
-    did_you_mean,
-)
+from covenant_rules._common.diagnostics import ReportError, diagnostic, did_you_mean
 from covenant_rules._common.language import Language, say
 from covenant_rules._common.names import UnitKey, key_text, unit_id
 from covenant_rules._compiler.ready_targets import describe_indicator
-from covenant_rules._engine.compiled.bloc import Bloc, Registration, fill, unknown_unit_error
+from covenant_rules._engine.compiled.bloc import Bloc, fill
 from covenant_rules._engine.compiled.covenant import Effect, criteria_of
+from covenant_rules._engine.compiled.roster import registration_of
 from covenant_rules._engine.compiled.targets import targets_of
 from covenant_rules._engine.model import covenant as model
 from covenant_rules._engine.model.policy import AwardRule, ClassRule
@@ -59,7 +55,7 @@ def rule_in_words(
     targets = NO_TARGETS
     if unit is not None:
         # A unit's registration fills the covenant's open slots, and gives its targets.
-        registration = _registration(bloc, unit_id(unit))
+        registration = registration_of(bloc, unit_id(unit))
         covenant = fill(covenant, registration)
         targets = registration.targets
 
@@ -124,7 +120,7 @@ def describe_targets(
     require_type(subject, Bloc, "subject")
     covenant = subject.covenant
     if unit is not None:
-        covenant = fill(covenant, _registration(subject, unit_id(unit)))
+        covenant = fill(covenant, registration_of(subject, unit_id(unit)))
     targets = (target for line in covenant.lines for target in targets_of(line))
     return tuple(describe_target(target, covenant) for target in targets)
 
@@ -149,11 +145,3 @@ def _terms_of(bloc: Bloc, rule: ClassRule | AwardRule, language: Language) -> st
         has_bonus=any(line.effect is Effect.BONUS for line in covenant.lines),
     )
     return "\n".join(f"{sentence}." for sentence in terms.decision(rule))
-
-
-def _registration(bloc: Bloc, unit: str) -> Registration:
-    for registration in bloc.registrations:
-        if registration.unit == unit:
-            return registration
-    titles = {registration.unit: registration.title for registration in bloc.registrations}
-    raise UnknownUnitError(unknown_unit_error(unit, titles))

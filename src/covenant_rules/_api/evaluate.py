@@ -17,13 +17,7 @@ from typing import TYPE_CHECKING, TypeAlias
 
 from attrs import define, evolve, field, frozen
 
-from covenant_rules._common.diagnostics import (
-    Diagnostic,
-    Findings,
-    ReportError,
-    UnknownUnitError,
-    diagnostic,
-)
+from covenant_rules._common.diagnostics import Diagnostic, Findings, ReportError, diagnostic
 from covenant_rules._common.language import Language, exact_text, word
 from covenant_rules._common.memo import MAX_RESULTS, once_per_value
 from covenant_rules._common.names import UnitKey, key_text, unit_id
@@ -36,10 +30,9 @@ from covenant_rules._engine.compiled.bloc import (
     for_new_figures,
     require_accepted,
     shared_covenant,
-    unknown_unit_error,
 )
 from covenant_rules._engine.compiled.covenant import Covenant
-from covenant_rules._engine.compiled.roster import roster_of
+from covenant_rules._engine.compiled.roster import registration_of, roster_of
 from covenant_rules._engine.formula.interval import Interval
 from covenant_rules._engine.model import covenant as model
 from covenant_rules._engine.model.converters import ExactNumber
@@ -419,9 +412,7 @@ def with_figures(bloc: Bloc, unit: str, stage: str, figures: Mapping[str, object
         SpecError: a figure is refused; the path of each diagnostic is its name.
         UnknownUnitError: *unit* is not registered.
     """
-    if unit not in roster_of(bloc).registrations:
-        titles = {registration.unit: registration.title for registration in bloc.registrations}
-        raise UnknownUnitError(unknown_unit_error(unit, titles))
+    registration_of(bloc, unit)  # which refuses an unknown unit
     bloc = _with_registered_blocs(bloc, stage)
     # The unit's own earlier report is replaced. A figure that is None counts as missing.
     others = [report for report in bloc.at(stage).values() if report.unit != unit]

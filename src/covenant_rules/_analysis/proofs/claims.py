@@ -14,9 +14,14 @@ from enum import StrEnum
 from attrs import frozen
 
 from covenant_rules._analysis.proofs.best_values import Best, best_values, other_figures
-from covenant_rules._analysis.proofs.reports import measures_read_by
-from covenant_rules._engine.compiled.covenant import Covenant, Effect, Line, Source
-from covenant_rules._engine.compiled.switches import split_variable_name
+from covenant_rules._engine.compiled.covenant import (
+    Covenant,
+    Effect,
+    Line,
+    Source,
+    measures_needed_by,
+)
+from covenant_rules._engine.compiled.switches import measures_in
 from covenant_rules._engine.compiled.unscored import is_for_information
 from covenant_rules._engine.formula import tree
 from covenant_rules._engine.formula.direction import Direction, directions
@@ -106,11 +111,11 @@ def claims_of(line: Line, covenant: Covenant) -> dict[str, Claim]:
         # A stated result is no whole even if the rule divides by it, as in plan ÷ result.
         # But if that result is the rate `done / received`, then `received` stays one.
         divisors_within_sources = _wholes_in(sources)
-        stated_results = _figures_in(sources[0]) - divisors_within_sources
+        stated_results = measures_in(sources[0]) - divisors_within_sources
         wholes -= stated_results
 
     # A figure that only feeds the bloc's mean or the like keeps this claim. Those read directly get their own below.
-    direct_and_compared = measures_read_by(line, covenant)
+    direct_and_compared = measures_needed_by(line.formula, covenant)
     claims = dict.fromkeys(direct_and_compared, _yardstick(line, NoDirection.COMPARED))
     for figure in line.measures:
         if figure not in wholes:
@@ -131,8 +136,8 @@ def _wholes_in(formulas: Sequence[Node]) -> set[str]:
     wholes: set[str] = set()
     for node in tree.arrange(formulas):
         if isinstance(node, Apply) and node.op in (Op.DIVIDE, Op.RATIO):
-            divisors = _figures_in(node.args[1])  # the arguments begin with dividend and divisor
-            if _figures_in(node.args[0]) - divisors:
+            divisors = measures_in(node.args[1])  # the arguments begin with dividend and divisor
+            if measures_in(node.args[0]) - divisors:
                 wholes |= divisors
     return wholes
 
@@ -143,17 +148,11 @@ def _has_own_threshold(formula: Node, figure: str) -> bool:
         if not isinstance(node, Apply) or node.op not in (Op.TABLE, Op.AT_LEAST, Op.MORE, Op.EQUAL):
             continue
         # `received >= 50` has a limit, but `received > 0` and `received >= 1` only guard a division.
-        has_limit = any(not _figures_in(arg) and arg not in (ZERO, ONE) for arg in node.args)
-        is_alone_on_a_side = any(_figures_in(arg) == {figure} for arg in node.args)
+        has_limit = any(not measures_in(arg) and arg not in (ZERO, ONE) for arg in node.args)
+        is_alone_on_a_side = any(measures_in(arg) == {figure} for arg in node.args)
         if (has_limit or node.op is Op.TABLE) and is_alone_on_a_side:
             return True
     return False
-
-
-def _figures_in(formula: Node) -> set[str]:
-    return {
-        symbol.name for symbol in symbols(formula) if split_variable_name(symbol.name)[0] is None
-    }
 
 
 def _stated_sign(line: Line) -> int:

@@ -6,14 +6,7 @@ from collections.abc import Sequence
 from fractions import Fraction
 from functools import partial
 
-from covenant_rules._common.language import (
-    Language,
-    Text,
-    decimal_places,
-    key_for_count,
-    spoken_text,
-    word,
-)
+from covenant_rules._common.language import Text, decimal_places, key_for_count, spoken_text, word
 from covenant_rules._engine.compiled.covenant import Covenant
 from covenant_rules._engine.compiled.printed_numbers import format_number
 
@@ -23,16 +16,7 @@ INDENT = "  "
 
 def phrase(key: str, **values: object) -> Text:
     """Return an entry of the catalogue of proofs with its gaps filled."""
-    template = word(f"proofs.{key}")
-
-    def in_language(language: Language) -> str:
-        translated = {
-            name: value.in_(language) if isinstance(value, Text) else value
-            for name, value in values.items()
-        }
-        return template.in_(language).format(**translated)
-
-    return Text.each(in_language)
+    return word(f"proofs.{key}").filled(**values)
 
 
 def number(value: Fraction | None) -> Text:

@@ -27,6 +27,7 @@ from covenant_rules._engine.compiled.bloc import BUILT_IN_MEASURES
 from covenant_rules._engine.compiled.covenant import (
     Covenant,
     Line,
+    measures_needed_by,
     own_measures,
     underlying_measures,
 )
@@ -158,7 +159,7 @@ class Reports:
             for line in lines:
                 # A line with dates of its own counts only if the unit existed then.
                 if participation.is_in_force(line, period):
-                    for measure in measures_read_by(line, covenant):
+                    for measure in measures_needed_by(line.formula, covenant):
                         lines_by_figure.setdefault(id_at_period(measure, period), []).append(line)
         return lines_by_figure
 
@@ -444,13 +445,6 @@ def _may_be_claimed(item_id: str, covenant: Covenant) -> bool:
     name, _, _ = item_id.partition("@")
     node = covenant.nodes.get(name)
     return bool(name) if node is None else may_be_claimed(node)
-
-
-def measures_read_by(line: Line, covenant: Covenant) -> list[str]:
-    """Return every measure that *line* looks at, be it the unit's own figure or the bloc's."""
-    names = (key[-1] for role, key in line.roles if role in (None, Role.BLOC))
-    measures = (measure for name in names for measure in underlying_measures(name, covenant))
-    return list(dict.fromkeys(measures))
 
 
 def _restricted_to_steps(quantity: Quantity, steps: list[Fraction]) -> Quantity:

@@ -98,7 +98,7 @@ def compile_registrations(
 
     # The remaining checks need all units together.
     warn_of_unequal_slots(covenant, registrations, problems)
-    roster = Roster(covenant, tuple(_with_meant_shares(registrations)))
+    roster = Roster(tuple(_with_meant_shares(registrations)))
     _check_divisions(roster, positions, problems)
     _check_absorbed(roster, positions, problems)
     if len(roster.bloc_names) > 1:  # each unit must then say in which bloc it is ranked

@@ -9,13 +9,14 @@ The *truth* of a condition holds the entrants who are `sure` to meet it, and the
 
 from __future__ import annotations
 
-from collections.abc import Callable, Iterator, Mapping, Sequence
+from collections.abc import Iterator, Mapping, Sequence
 from contextvars import Context
 from functools import partial
 from typing import TYPE_CHECKING
 
 from attrs import evolve, field, frozen
 
+from covenant_rules._common.deferred import DeferredField, defer_field
 from covenant_rules._common.reprs import brief_repr
 from covenant_rules._common.semantics import undone
 from covenant_rules._engine.awards.evaluate import (
@@ -71,25 +72,8 @@ class Reason:
         return _optional_text(self.remedy)
 
 
-class _ReasonsOnDemand:
-    """Fills the field `reasons` when it is first read: their words cost far more than the decision."""
-
-    __slots__ = ("_explain",)
-
-    def _defer(self, explain: Callable[[], tuple[Reason, ...]]) -> None:
-        object.__setattr__(self, "_explain", explain)
-        object.__delattr__(self, "reasons")
-
-    if not TYPE_CHECKING:  # a type checker would accept every misspelt attribute
-
-        def __getattr__(self, name: str) -> object:
-            if name == "reasons":
-                object.__setattr__(self, name, self._explain())
-            return object.__getattribute__(self, name)
-
-
 @frozen
-class Verdict(_ReasonsOnDemand):
+class Verdict(DeferredField):
     """What was decided about one unit or person, with every reason.
 
     *sort* is `class` or `award`. Reasons of an award that is given are all met; one that is refused has
@@ -149,7 +133,7 @@ class Decision:
             state = states.get(who, State.REFUSED)  # whoever is no candidate is refused
             verdict = Verdict(rule.sort, rule.id, who, state, reasons=(), source=source)
             # Wording the reasons costs far more than deciding, so it is put off until they are first read.
-            verdict._defer(partial(explain, who, state))  # noqa: SLF001
+            defer_field(verdict, "reasons", partial(explain, who, state))
             yield verdict
 
     @property

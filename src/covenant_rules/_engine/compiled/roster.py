@@ -9,10 +9,16 @@ from functools import cached_property
 
 from attrs import frozen
 
-from covenant_rules._common.memo import memo_of, once_per_value, stand_in
+from covenant_rules._common.diagnostics import UnknownUnitError
+from covenant_rules._common.memo import memo_of, once_per_value
 from covenant_rules._common.names import name_key
-from covenant_rules._engine.compiled.bloc import Bloc, Filling, Registration, shared_slots
-from covenant_rules._engine.compiled.covenant import Covenant
+from covenant_rules._engine.compiled.bloc import (
+    Bloc,
+    Filling,
+    Registration,
+    shared_slots,
+    unknown_unit_error,
+)
 
 WHOLE_SHARE = Fraction(100)
 
@@ -21,7 +27,6 @@ WHOLE_SHARE = Fraction(100)
 class Roster:
     """The units that signed a covenant."""
 
-    covenant: Covenant
     units: tuple[Registration, ...]
 
     @cached_property
@@ -73,7 +78,15 @@ def roster_of(bloc: Bloc) -> Roster:
     cache = memo_of(bloc.covenant)
     roster: Roster | None = cache.get(Roster)
     if roster is None or roster.units is not bloc.registrations:
-        # It gets a copy of the covenant, since the covenant itself would make a reference cycle through that cache.
-        roster = Roster(stand_in(bloc.covenant), bloc.registrations)
+        roster = Roster(bloc.registrations)
         cache[Roster] = roster
     return roster
+
+
+def registration_of(bloc: Bloc, unit: str) -> Registration:
+    """Return what *unit* signed, or raise an `UnknownUnitError` that lists the units of *bloc*."""
+    registrations = roster_of(bloc).registrations
+    if unit not in registrations:
+        titles = {member.unit: member.title for member in bloc.registrations}
+        raise UnknownUnitError(unknown_unit_error(unit, titles))
+    return registrations[unit]

@@ -7,12 +7,12 @@ Its name is a *role* and then a *key*, joined by colons: `waived:1.2/1`, `bloc:m
 
 from __future__ import annotations
 
-from collections.abc import Container
+from collections.abc import Container, Iterable
 from enum import StrEnum
 from functools import lru_cache, partial
 
 from covenant_rules._engine.formula.quantity import SWITCH, Quantity
-from covenant_rules._engine.formula.tree import ONE, ZERO, Node, Symbol, rewrite
+from covenant_rules._engine.formula.tree import ONE, ZERO, Node, Symbol, rewrite, symbols
 
 # Among the rows of points for which a formula is built, `ID@*` stands for whichever periods a unit has entered.
 ANY_PERIOD = "*"
@@ -68,6 +68,19 @@ def split_variable_name(name: str) -> tuple[Role | None, tuple[str, ...]]:
         return None, (name,)
     role, *key = name.split(":")
     return Role(role), tuple(key)
+
+
+def measures_in(*nodes: Node) -> set[str]:
+    """Return the measures that *nodes* read; a symbol with a role, such as a registered target, is none."""
+    return {
+        symbol.name for symbol in symbols(*nodes) if split_variable_name(symbol.name)[0] is None
+    }
+
+
+def aggregated_measures(nodes: Iterable[Node]) -> set[str]:
+    """Return the measures, reported or computed, of which *nodes* take an aggregate over the bloc."""
+    roles = (split_variable_name(symbol.name) for symbol in symbols(*nodes))
+    return {key[1] for role, key in roles if role is Role.BLOC}
 
 
 def formula_in_period(node: Node, period: str | None) -> Node:

@@ -7,7 +7,8 @@ from covenant_rules._engine.formula.decimals import decimals_of
 from covenant_rules._engine.formula.quantity import UNITS_IN_WORDS, Quantity, Unit
 from covenant_rules._engine.formula.ranges import range_of
 from covenant_rules._engine.formula.reading import Reading
-from covenant_rules._engine.formula.tree import Apply, Node, Op, arrange
+from covenant_rules._engine.formula.tracer.tracing import awaits_table
+from covenant_rules._engine.formula.tree import Node
 
 BEYOND_LIMITS = "E264"
 NOT_WHOLE = "E265"
@@ -23,7 +24,7 @@ def prove_figure(rule_id: str, reading: Reading) -> None:
     if reading.result is None:
         return
     for formula in reading.formulas.values():
-        if _awaits_table(formula):
+        if awaits_table(formula):
             continue  # proved in the covenant that writes the table
         problem = check_figure(rule_id, formula, reading.result, reading.place)
         if problem is not None:
@@ -38,11 +39,3 @@ def check_figure(rule_id: str, formula: Node, quantity: Quantity, at: Span) -> D
     if quantity.unit in WHOLE_UNITS and decimals_of(formula) != 0:
         return diagnostic(NOT_WHOLE, at, rule=rule_id, unit=quantity.name)
     return None
-
-
-def _awaits_table(formula: Node) -> bool:
-    """Say whether *formula* uses a table that a covenant has yet to give; its node then holds the setting's name."""
-    return any(
-        isinstance(node, Apply) and node.op is Op.TABLE and isinstance(node.data, str)
-        for node in arrange([formula])
-    )

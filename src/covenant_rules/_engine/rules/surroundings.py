@@ -9,17 +9,19 @@ import builtins
 import dis
 import operator
 import re
-from collections.abc import Callable, Iterator, Mapping, Sequence
+from collections.abc import Callable, Mapping, Sequence
 from contextlib import suppress
 from datetime import date, timedelta
 from enum import Enum
 from functools import partial
+from itertools import chain
 from numbers import Number
-from types import CellType, CodeType, FunctionType, ModuleType, NoneType
+from types import CellType, FunctionType, ModuleType, NoneType
 
 from attrs import frozen
 
 from covenant_rules._engine.formula.tracer.copying import as_declared
+from covenant_rules._engine.formula.tracer.source import inner_codes
 
 _CONSTANTS = (NoneType, Number, str, bytes, date, timedelta, Enum, range, re.Pattern)
 # What these packages return follows from their arguments.
@@ -119,7 +121,8 @@ def _variables_of(function: FunctionType) -> list[_Look] | None:
     defaults = [*(function.__defaults__ or ()), *(function.__kwdefaults__ or {}).values()]
     if defaults:
         looks.append(defaults.copy)
-    for instruction in _instructions(function.__code__):
+    instructions = map(dis.get_instructions, inner_codes(function.__code__))
+    for instruction in chain.from_iterable(instructions):
         name = instruction.argval
         if instruction.opname == "IMPORT_NAME" and name.partition(".")[0] not in _PURE_PACKAGES:
             return None
@@ -129,13 +132,6 @@ def _variables_of(function: FunctionType) -> list[_Look] | None:
             if name in function.__globals__ or not hasattr(builtins, name):
                 looks.append(partial(_in_module, function.__globals__, name))
     return looks
-
-
-def _instructions(code: CodeType) -> Iterator[dis.Instruction]:
-    yield from dis.get_instructions(code)
-    for constant in code.co_consts:
-        if isinstance(constant, CodeType):  # an inner function
-            yield from _instructions(constant)
 
 
 def _in_module(names: Mapping[str, object], name: str) -> list[object]:

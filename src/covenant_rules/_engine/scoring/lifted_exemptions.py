@@ -6,8 +6,8 @@ from collections.abc import Sequence
 
 from covenant_rules._common.memo import once_per_value
 from covenant_rules._engine.compiled.covenant import Content, Covenant, underlying_measures
-from covenant_rules._engine.compiled.switches import Role, split_variable_name
-from covenant_rules._engine.formula.tree import ONE, ZERO, symbols
+from covenant_rules._engine.compiled.switches import aggregated_measures
+from covenant_rules._engine.formula.tree import ONE, ZERO
 from covenant_rules._engine.model.caps import Parts
 from covenant_rules._engine.scoring.combining import standard_without
 from covenant_rules._engine.scoring.emptied_contents import removals_from
@@ -64,9 +64,5 @@ def _compared_figures(covenant: Covenant) -> frozenset[str]:
     """Return the figures of which the bloc's mean, best or the like is taken, and the measures under them."""
     formulas = [line.formula for line in covenant.lines]
     formulas += [figure.source.node for figure in covenant.computed.values()]
-    figures = set()
-    for symbol in symbols(*formulas):
-        role, key = split_variable_name(symbol.name)
-        if role is Role.BLOC:  # such as `bloc:mean:late`
-            figures |= {key[-1], *underlying_measures(key[-1], covenant)}
-    return frozenset(figures)
+    figures = aggregated_measures(formulas)
+    return frozenset(figures).union(*(underlying_measures(name, covenant) for name in figures))

@@ -11,17 +11,11 @@ from functools import partial
 from attrs import evolve
 
 from covenant_rules._common.deferred import defer_field
-from covenant_rules._common.diagnostics import UnknownUnitError
 from covenant_rules._common.names import UnitKey, unit_id
 from covenant_rules._common.version import engine
-from covenant_rules._engine.compiled.bloc import (
-    Bloc,
-    reports_digest,
-    shared_covenant,
-    unknown_unit_error,
-)
+from covenant_rules._engine.compiled.bloc import Bloc, reports_digest, shared_covenant
 from covenant_rules._engine.compiled.covenant import rules_of
-from covenant_rules._engine.compiled.roster import roster_of
+from covenant_rules._engine.compiled.roster import registration_of
 from covenant_rules._engine.scoring.cards import score_units, scorecard_of
 from covenant_rules._engine.scoring.periods import covenant_for_period
 from covenant_rules._engine.scoring.ranking import rank
@@ -69,10 +63,7 @@ def score_unit(bloc: Bloc, unit: UnitKey, *, stage: str | None = None) -> Scorec
     '3945/4'
     """
     stage = checked_stage(bloc, stage)
-    unit = unit_id(unit)
-    if unit not in roster_of(bloc).registrations:
-        units = {registration.unit: registration.title for registration in bloc.registrations}
-        raise UnknownUnitError(unknown_unit_error(str(unit), units))
+    unit = registration_of(bloc, unit_id(unit)).unit
     # A service asks for unit after unit, and its bloc should not grow with the requests.
     return scorecard_of(bloc, unit, stage, keep=False)
 

@@ -18,7 +18,7 @@ from attrs import frozen
 from covenant_rules._common.memo import once_per_value
 from covenant_rules._engine.compiled.computed_figures import computed_figure_lines
 from covenant_rules._engine.compiled.covenant import Covenant, Effect, Line
-from covenant_rules._engine.compiled.switches import split_variable_name
+from covenant_rules._engine.compiled.switches import measures_in
 from covenant_rules._engine.formula import tree
 from covenant_rules._engine.formula.quantity import UNITS_IN_WORDS, Unit
 from covenant_rules._engine.formula.tree import (
@@ -111,8 +111,8 @@ def _benchmarks(covenant: Covenant) -> frozenset[str]:
     benchmarks: set[str] = set()
     lines = list(covenant.lines)
     for line in (*lines, *computed_figure_lines(lines, covenant)):
-        in_settings = _measures(*(node for node in line.bound.values() if isinstance(node, Node)))
-        in_sources = _measures(*(source.node for source in line.sources.values()))
+        in_settings = measures_in(*(node for node in line.bound.values() if isinstance(node, Node)))
+        in_sources = measures_in(*(source.node for source in line.sources.values()))
         # A figure in a setting, such as `target`, is a benchmark, unless the line also takes it as an input.
         # A target such as "the result of the year, less 5 %" does not make the result a target.
         benchmarks |= in_settings - in_sources
@@ -127,7 +127,7 @@ def _named_as_given(line: Line) -> Iterator[str]:
     plans = [source.node for name, source in line.sources.items() if _is_given_name(name)]
     results = [source.node for name, source in line.sources.items() if not _is_given_name(name)]
     if plans and results:
-        yield from _measures(*plans) - _measures(*results)
+        yield from measures_in(*plans) - measures_in(*results)
 
     # The covenant may call a measure `revenue_plan`. It is a benchmark if a result has the same unit of measure.
     figures = [symbol for symbol in symbols(line.formula) if symbol.name in line.measures]
@@ -154,9 +154,9 @@ def _threshold_choosers(line: Line) -> Iterator[str]:
             # A difference or a count of steps has its threshold on the right; a comparison may have it on either side.
             case Apply(op, (left, right, *_)) if op in (*_COMPARISONS, Op.SUBTRACT, Op.STEPS):
                 if _has_amounts(left) and not _has_amounts(right):
-                    yield from _measures(right)
+                    yield from measures_in(right)
                 elif _has_amounts(right) and not _has_amounts(left) and op in _COMPARISONS:
-                    yield from _measures(left)
+                    yield from measures_in(left)
             # `rate >= 80 if is_mountain else rate >= 90`
             case Apply(Op.WHEN, (choice, Apply() as then, Apply() as otherwise)):
                 is_choice_of_tests = then.op in CONDITIONS and otherwise.op in CONDITIONS
@@ -165,7 +165,7 @@ def _threshold_choosers(line: Line) -> Iterator[str]:
                     and _has_amounts(then, otherwise)
                     and not _has_amounts(choice)
                 ):
-                    yield from _measures(choice)
+                    yield from measures_in(choice)
 
 
 def _has_amounts(*nodes: Node) -> bool:
@@ -181,20 +181,20 @@ def _divisors(line: Line, benchmarks: frozenset[str]) -> set[str]:
     """
 
     def has_own_result(part: Node, whole: Node) -> bool:
-        return bool(_measures(part) - _measures(whole) - benchmarks)
+        return bool(measures_in(part) - measures_in(whole) - benchmarks)
 
     wholes: set[str] = set()
     for node in arrange([line.formula]):
         if isinstance(node, Apply) and node.op in _QUOTIENTS:
             dividend, divisor = node.args[:2]
             if has_own_result(dividend, divisor):
-                wholes |= _measures(divisor)
+                wholes |= measures_in(divisor)
         elif isinstance(node, Apply) and node.op in _COMPARISONS:
             # `100 * done < 93 * due` is a per cent of `due`, written without a division, and either way round.
             for part, whole in (node.args, node.args[::-1]):
                 is_per_cent = _is_hundredfold(part) and not _is_hundredfold(whole)
                 if is_per_cent and has_own_result(part, whole):
-                    wholes |= _measures(whole)
+                    wholes |= measures_in(whole)
     return wholes
 
 
@@ -225,10 +225,10 @@ def _sides_of_difference(node: Node) -> tuple[set[str], set[str]]:
     """Return the measures that *node* adds and those that it subtracts: `{a}` and `{b}` for `a - b` or `a + -2 * b`."""
     match node:
         case Apply(Op.SUBTRACT, (Symbol() as first, Symbol() as second)):
-            return _measures(first), _measures(second)
+            return measures_in(first), measures_in(second)
         case Apply(Op.ADD, terms):
             added = [term for term in terms if not _is_taken_away(term)]
-            return _measures(*added), _measures(*filter(_is_taken_away, terms))
+            return measures_in(*added), measures_in(*filter(_is_taken_away, terms))
     return set(), set()
 
 
@@ -249,8 +249,8 @@ def _parts_and_wholes(line: Line, covenant: Covenant) -> Iterator[tuple[str, str
     for node in arrange([line.formula]):
         if not isinstance(node, Apply) or node.op not in (*_COMPARISONS, *_QUOTIENTS):
             continue
-        left = _measures(node.args[0])
-        right = _measures(node.args[1])
+        left = measures_in(node.args[0])
+        right = measures_in(node.args[1])
         for pair in pairs:
             # The whole must stand only on the side opposite the part, as in `done / due`.
             is_part_left = pair.part in left and pair.whole in right - left
@@ -263,10 +263,3 @@ def _compared_dates(line: Line) -> set[str]:
     """Return the dates of a line that has several, such as a day of delivery and its deadline."""
     dates = {symbol.name for symbol in symbols(line.formula) if symbol.quantity.unit is Unit.DATE}
     return dates if len(dates) > 1 else set()
-
-
-def _measures(*nodes: Node) -> set[str]:
-    """Return the measures that *nodes* read; a symbol with a role, such as a registered target, is none."""
-    return {
-        symbol.name for symbol in symbols(*nodes) if split_variable_name(symbol.name)[0] is None
-    }

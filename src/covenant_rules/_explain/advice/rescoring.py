@@ -32,7 +32,12 @@ from covenant_rules._engine.compiled.covenant import (
     underlying_measures,
 )
 from covenant_rules._engine.compiled.roster import roster_of
-from covenant_rules._engine.compiled.switches import Role, formula_in_period, split_variable_name
+from covenant_rules._engine.compiled.switches import (
+    Role,
+    aggregated_measures,
+    formula_in_period,
+    split_variable_name,
+)
 from covenant_rules._engine.formula import rationals
 from covenant_rules._engine.formula.interval import Interval
 from covenant_rules._engine.formula.quantity import Quantity, Unit
@@ -544,12 +549,6 @@ def _compared_values(
         for unit, evidence in units.items()
         if evidence.counts_in_aggregates(measure)
     }
-
-
-def aggregated_measures(nodes: Iterable[Node]) -> set[str]:
-    """Return the measures, reported or computed, of which *nodes* take an aggregate over the bloc."""
-    roles = (split_variable_name(symbol.name) for symbol in symbols(*nodes))
-    return {key[1] for role, key in roles if role is Role.BLOC}
 
 
 @once_per_value

@@ -18,13 +18,17 @@ from hypothesis import strategies as st
 
 from covenant_rules._analysis.proofs.claims import SIGNS, claimed_direction, is_refutable
 from covenant_rules._analysis.proofs.improvements import claims_by_figure
-from covenant_rules._analysis.proofs.reports import measures_read_by
 from covenant_rules._analysis.proofs.space import step_to_try
 from covenant_rules._api.score import score
 from covenant_rules._common.diagnostics import CovenantError
 from covenant_rules._common.language import exact_text
 from covenant_rules._common.warning_log import muted
-from covenant_rules._engine.compiled.covenant import Content, Covenant, Criterion
+from covenant_rules._engine.compiled.covenant import (
+    Content,
+    Covenant,
+    Criterion,
+    measures_needed_by,
+)
 from covenant_rules._engine.formula.interval import Interval
 from covenant_rules._engine.model.terms import Unknown
 from covenant_rules._engine.rules.rule import Better
@@ -160,7 +164,9 @@ def ranges_hold(trial: Trial, data: st.DataObject) -> Faults:
     covenant = reporter.covenant
     # A line that gives no points for a missing figure shows no range, so its figures are never withheld.
     forfeiting = (line for line in covenant.lines if line.when_missing is not Unknown.PENDING)
-    required = {measure for line in forfeiting for measure in measures_read_by(line, covenant)}
+    required = {
+        measure for line in forfeiting for measure in measures_needed_by(line.formula, covenant)
+    }
     names = [name for name in trial.figures if name.partition("@")[0] not in required]
     if not names or not trial.card.is_classified:
         return

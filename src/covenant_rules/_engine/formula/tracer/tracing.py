@@ -261,7 +261,7 @@ def with_proved_limits(formula: Node, traced: Trace, *, standard: Node | None) -
     It is proved if the facts of every path imply it, and needed if interval arithmetic cannot see it. No value changes.
     The limit is written out so that each line, each range and each record can rely on it.
     """
-    if not traced.has_decisions and _awaits_table(formula):
+    if not traced.has_decisions and awaits_table(formula):
         return formula  # such a rule is proved on each line, with its table
     # The standard points are not known yet, so the range is taken for a small and a large sample of them.
     ranges = {
@@ -305,7 +305,7 @@ def _is_never_negative(path: Path) -> bool:
     return (low is not None and low >= 0) or path.facts.proves_at_least(path.result, ZERO)
 
 
-def _awaits_table(formula: Node) -> bool:
-    """Say whether *formula* uses a table that a covenant has yet to give."""
+def awaits_table(formula: Node) -> bool:
+    """Say whether *formula* uses a table that a covenant has yet to give; its node then holds the setting's name."""
     tables = (n for n in arrange([formula]) if isinstance(n, Apply) and n.op is Op.TABLE)
     return any(isinstance(table.data, str) for table in tables)
