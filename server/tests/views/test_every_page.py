@@ -68,8 +68,8 @@ def year_under_the_decree():
 def raw_keys(page):
     """Return the ids, keys and codes among the words of a page."""
     main = page.main
-    # The library's page of results lists its warnings as `check` prints them.
-    for hidden in main.xpath(".//style | .//script | .//section[@id='lints']"):
+    # The warnings on the library's page of results give the place and the row that they are about.
+    for hidden in main.xpath(".//style | .//script | .//section[@id='lints']//*[self::code or @class='place']"):
         hidden.drop_tree()
     keys = {key for key in RAW.findall(" ".join(main.itertext())) if not ENGLISH.fullmatch(key)}
     # Rules of awards give a group no title, so that page quotes its id.
