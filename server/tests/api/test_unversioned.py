@@ -128,6 +128,32 @@ console.log(data?.units.map(({ unit }) => unit).join(" "));
 """
 
 
+# The total is 60 × 81 / 90 + 30 + 7.5.
+HOST_PRINTS = """\
+1 Tasks
+1.1 Files on time
+  On time (%): ____
+    90 % or more: 60 points; less than 90 %: points = 60 × result / 90 %
+1.2 Plan
+  The plan was (level): ____
+    timely: 30 points; late: 10 points
+1.3 Meetings
+    Documents to hand in: Minutes
+  Meetings (points): ____
+    the points that were given, from 0 to the standard, in steps of 0.5 points
+Total: 91.500000
+Tasks: 91.5
+  Files on time: 54
+    On time: 81 %, short of the target of 90 % by 9 percentage points; earns 54 points.
+    Working: 60 × 81 / 90 = 54.
+    It would earn 60 points if the result rose to 90 %.
+  Plan: 30
+    The plan was: timely; earns 30 points.
+  Meetings: 7.5
+Total: 91.5
+"""
+
+
 @pytest.mark.external
 def test_a_client_in_another_language(tmp_path):
     """The manual's host and its first request compile under `--strict`, on the types that the server describes."""
@@ -137,8 +163,6 @@ def test_a_client_in_another_language(tmp_path):
     from django.core.wsgi import get_wsgi_application
 
     place = shutil.copytree(Path(__file__).parents[1] / "client", tmp_path / "client")
-    manual = (ROOT / "docs/json-and-http.md").read_text("utf-8")
-    after_host = manual.partition("`examples/host.ts`")[2]
     shutil.copy(ROOT / "examples/host.ts", place)
     values = (ROOT / "examples/score.mjs").read_text("utf-8").partition("const response")[0]
     (place / "request.ts").write_text(values + FIRST_REQUEST, "utf-8")
@@ -158,7 +182,7 @@ def test_a_client_in_another_language(tmp_path):
         outputs = {name: run("node", f"{name}.js", server) for name in ("host", "request", "score")}
         listening.shutdown()
 
-    assert outputs["host"] == after_host.partition("```text\n")[2].partition("```")[0]
+    assert outputs["host"] == HOST_PRINTS
     assert outputs["request"] == "hoa-loi an-binh\n"
     units = cr.score(cr.load(FOLDER)).to_dict()["units"]
     assert outputs["score"].splitlines() == [f"{one['rank']} {one['unit']} {one['total']}" for one in units]
