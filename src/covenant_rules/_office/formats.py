@@ -10,7 +10,7 @@ from collections.abc import Callable, Mapping
 from importlib import import_module
 from typing import TYPE_CHECKING, cast
 
-from attrs import evolve, frozen
+from attrs import frozen
 
 from covenant_rules._common.arguments import require_type
 from covenant_rules._common.diagnostics import (
@@ -163,10 +163,6 @@ def render(standings: Standings, kind: str, *, language: Language = "vi") -> byt
     from covenant_rules._engine.scoring import standing  # noqa: PLC0415  (light where nothing is scored)
 
     require_type(standings, standing.Standings, "standings")
-    # These two writers also serve `papers`, which conclude an old record as it was decided. Programs that call
-    # `render` have always got today's rules.
-    if kind in ("docx", "xlsx") and hasattr(standings, "undone"):
-        standings = evolve(standings, undone=())  # type: ignore[call-arg]
     return require_file_format(kind, f".{kind}").file(standings, language)
 
 

@@ -102,7 +102,7 @@ def test_the_account_of_an_old_record_adds_up_to_the_total_that_was_decided(name
 
 
 @pytest.mark.slow
-def test_papers_have_the_awards_that_were_decided_while_conclude_and_render_have_todays():
+def test_papers_and_files_have_the_awards_that_were_decided_while_conclude_has_todays():
     """The record gives two flags, where today's rules raise the quota to three."""
     verification = cr.verify(RECORDS["every-exception-counts"].read_bytes())
     decided = verification.standings
@@ -112,14 +112,19 @@ def test_papers_have_the_awards_that_were_decided_while_conclude_and_render_have
 
     def printed(standings):
         papers = cr.papers(standings, warnings=[])
-        return word_text(papers["bien-ban.docx"]), word_text(papers["to-trinh.docx"]), cells(papers["xep-hang.xlsx"])
+        return (
+            word_text(papers["bien-ban.docx"]),
+            word_text(papers["to-trinh.docx"]),
+            cells(papers["xep-hang.xlsx"]),
+            word_text(cr.render(standings, "docx")),
+            cells(cr.render(standings, "xlsx")),
+            cr.render(standings, "html"),
+        )
 
     with undoing(verification.corrections):
         as_in_its_release = printed(today)
     assert printed(decided) == as_in_its_release
     assert all(old != new for old, new in zip(as_in_its_release, printed(today), strict=True))
-    assert word_text(cr.render(decided, "docx")) == word_text(cr.render(today, "docx"))
-    assert cells(cr.render(decided, "xlsx")) == cells(cr.render(today, "xlsx"))
 
 
 def cells(workbook):

@@ -22,7 +22,7 @@ from covenant_rules._analysis.gains import compute_gains
 from covenant_rules._analysis.reasons import Peers
 from covenant_rules._analysis.review import Review, review_for_stage
 from covenant_rules._common.language import Language, Text, word
-from covenant_rules._engine.awards.conclude import Conclusions, conclude
+from covenant_rules._engine.awards.conclude import Conclusions, conclude_as_decided
 from covenant_rules._engine.awards.evaluate import State
 from covenant_rules._engine.awards.reasons import Verdict
 from covenant_rules._engine.compiled.printed_numbers import printed_points
@@ -95,7 +95,8 @@ def render_page(standings: Standings, language: Language, scope: Scope = WHOLE) 
     It is about the whole bloc, unless the *scope* names one unit.
     """
     bloc = standings.bloc
-    conclusions = conclude(standings) if bloc.awards is not None and bloc.awards.decisions else None
+    has_awards = bloc.awards is not None and bloc.awards.decisions
+    conclusions = conclude_as_decided(standings) if has_awards else None
 
     # A bloc whose half-year has too few figures is not ranked. It shows its progress instead of a table,
     # and its units and people, the `reviewed`, get no rank or class.
