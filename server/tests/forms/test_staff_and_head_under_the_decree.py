@@ -78,6 +78,7 @@ def test_the_year_is_published_once_the_office_has_said_who_heads_it(database):
 def test_a_group_is_chosen_and_a_head_has_one_class_of_the_agency(database):
     head, agency = open_agency()
     add_row(head, "groups", group="Đứng đầu tổ chức tốt", unit="lan")
+    assert not any(Snapshot.of(agency.round).rules_with_facts.facts()["groups"].values())
     add_row(head, "groups", group="to-chuc-tot", unit="lan")
     assert "chỉ có một xếp loại" in add_row(head, "groups", group="to-chuc-xuat-sac", unit="lan").text
     add_row(head, "groups", new_group="Kế toán", unit="an")

@@ -3,7 +3,7 @@
 import covenant_rules as cr
 import pytest
 
-from covenant_rules_server.models import Year
+from covenant_rules_server.models import Publication, Year
 from covenant_rules_server.state.snapshots import Snapshot
 
 from ..people import Bloc, account, edit, upload
@@ -200,3 +200,14 @@ def test_a_second_year_is_published_on_a_replaced_source_only_once_the_head_has_
     assert not head.at(second.round).publish().url.startswith("/results/")
     head.change("setup/links", {"source:last-year": newest})
     assert head.publish().url.startswith("/results/")
+
+
+def test_a_second_year_is_not_published_on_a_withdrawn_source_unasked(bloc):
+    head = bloc.enter("@head")
+    publish(head, bloc)
+    head.post("next-year")
+    head.post(f"/results/{Publication.objects.get().pk}", {"audience": "withdrawn"})
+
+    head.at(bloc.year.successors.get().final_round()).approve("xa-a", "xa-b", "xa-c")
+    assert "đã bị thu hồi" in head.publish().text
+    assert Publication.objects.count() == 1

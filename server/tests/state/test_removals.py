@@ -167,3 +167,14 @@ def test_an_upload_lists_the_edits_that_it_undoes_in_a_year_without_figures(data
     refusal = head.post("next-year")
     assert ("bản sửa giao ước đang chờ" in refusal.text, Proposal.objects.count()) == (True, 1)
     assert not bloc.year.successors.exists()
+
+
+def test_an_upload_lists_the_settled_rows_that_it_opens_again(database):
+    table = "TT;Nội dung;Điểm;Cách chấm\n1;Dự họp;100;Họp đủ được 100 điểm, tùy tình hình mà trừ bớt"
+    head = account("truong", (None, "board", ""))
+    head.open_year("Cụm", covenant=upload("bang.csv", table))
+    head.change("setup/open-rows", {"row-0": "on"})
+
+    page = head.submit("setup/upload", {"covenant": upload("bang.csv", table)})
+    assert page.url.endswith("/changes")
+    assert "Dự họp: — → dòng chưa rõ" in page.text

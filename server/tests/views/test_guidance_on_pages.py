@@ -438,3 +438,13 @@ def test_a_condition_on_one_posts_part_gets_advice_for_both_meanings():
     advice = explain([cr.Diagnostic("E600", values=values)], names={"2.2": values["title"]})
     assert advice.startswith("Vị trí của An không có “Lãnh đạo”, nên")
     assert all(words in advice for words in ("“Nhóm”", "“Toàn văn (YAML)”", "“all: [", "“any: ["))
+
+
+def test_the_page_of_a_failure_guesses_no_cause(bloc, monkeypatch):
+    head = bloc.enter("@head")
+    head.client.raise_request_exception = False
+    monkeypatch.setattr(results, "positions", None)
+
+    page = head.get()
+    assert page.status == 500
+    assert "Máy chủ gặp lỗi. Xin báo người quản trị" in page.text
