@@ -5,6 +5,7 @@ from __future__ import annotations
 from collections.abc import Mapping, Sequence
 from fractions import Fraction
 from importlib import import_module
+from itertools import product
 from math import ceil, floor
 
 import numpy as np
@@ -62,6 +63,7 @@ class Family:
         self.formulas = _formulas(covenant, self._model)
         self.symbols = tree.symbols(*self.formulas.values())
         self._grains = _grains(covenant, self.symbols)
+        self._parts = covenant.parts
         reports = [report.values for report in bloc.reports if report.unit == self._model.unit]
         self._spans = self._widest_spans(reports[-1] if reports else {})
 
@@ -94,19 +96,29 @@ class Family:
         """Return rows under names such as `Xã Tân Hòa 17`, or `xa-tan-hoa-17` where units register."""
         return self._drawn(self._spans, count)
 
-    def _drawn(self, spans: Mapping[str, range], count: int, *, at_ends: bool = False) -> pl.DataFrame:
+    def _drawn(self, spans: Mapping[str, range], count: int) -> pl.DataFrame:
         dice = np.random.default_rng(SEED + count)
         names = [f"Xã {PLACES[row % len(PLACES)]} {row // len(PLACES)}" for row in range(count)]
         columns = {"unit": list(map(id_of, names)) if self._must_register else names}
         for symbol in self.symbols:
             span = spans[symbol.name]
-            steps = dice.choice([span[0], span[-1]], count) if at_ends else dice.integers(span.start, span.stop, count)
+            steps = dice.integers(span.start, span.stop, count)
             top, bottom = self._grains[symbol.name].as_integer_ratio()
             if symbol.quantity.names:
                 columns[symbol.name] = pl.Series(symbol.quantity.names).gather(steps)
             else:
                 columns[symbol.name] = steps * top if bottom == 1 else steps * top / bottom
-        return pl.DataFrame(columns)
+        return pl.DataFrame(self._within_wholes(columns))
+
+    def _within_wholes(self, columns: dict[str, np.ndarray]) -> dict[str, np.ndarray]:
+        """Return *columns* with each part cut to its whole, since a larger one would be refused."""
+        cut = dict(columns)
+        for name, pair in product(columns, self._parts):
+            measure, mark, period = name.partition("@")
+            whole = pair.whole + mark + period
+            if measure == pair.part and whole in columns:
+                cut[name] = np.minimum(cut[name], columns[whole])
+        return cut
 
     def _widest_spans(self, example: Mapping[str, Fraction]) -> dict[str, range]:
         """Return the steps between which each figure is drawn: around the *example*, as far as rows stay sound."""
@@ -121,9 +133,7 @@ class Family:
 
         def count_faults(tried: Mapping[str, range]) -> int:
             scores = cr.score(rules, self._drawn(tried, TRIAL_ROWS))
-            # A part may exceed its whole only where two spans just overlap, which a few even draws would miss.
-            refused = cr.score(rules, self._drawn(tried, TRIAL_ROWS, at_ends=True)).bad
-            return len(scores.warnings) + (scores.table["status"] != "final").sum() + len(refused)
+            return len(scores.warnings) + (scores.table["status"] != "final").sum()
 
         def widen(measures: Sequence[str]) -> None:
             """Widen all *measures* at once if that is sound, and else each half of them."""
