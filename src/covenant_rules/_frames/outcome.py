@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from collections import Counter
 from collections.abc import Iterator, Mapping, Sequence
 from fractions import Fraction
 from functools import cached_property
@@ -13,6 +14,7 @@ from attrs import evolve, field, frozen
 from covenant_rules._common.arguments import require_type
 from covenant_rules._common.diagnostic_order import MISSING_TARGET
 from covenant_rules._common.diagnostics import CovenantError, Diagnostic, Span, diagnostic
+from covenant_rules._common.names import name_key
 from covenant_rules._common.warning_log import log_doubts
 from covenant_rules._engine.compiled.bloc import (
     Bloc,
@@ -32,6 +34,7 @@ from covenant_rules._frames.scores.near_ties import Exact, in_exact_order
 from covenant_rules._frames.scores.ranking import BLOC_NUMBER, RANKED, beside_strays, ranks
 from covenant_rules._load.loading_phases import NO_UNITS
 from covenant_rules._load.recent import load_covenant
+from covenant_rules._load.reports.drafts import TWO_BLOCS
 from covenant_rules._load.tabular.cells import BLOC, UNIT
 
 UNITS_WITHOUT_ROW = "W770"
@@ -156,21 +159,45 @@ class Outcome:
             compared = in_exact_order(compared, self.layout.estimated, self.exact)
         rank_columns = ranks(compared, self.layout.covenant.ranking)
         if self.bad and self.has_blocs:
-            rank_columns = beside_strays(rank_columns, self._stray_count())
+            rank_columns = beside_strays(rank_columns, self._stray_counts())
         rows = pl.concat([self.rows, rank_columns.lazy()], how="horizontal")
         if self.bad:
             rows = rows.with_columns(pl.col(STATUS).fill_null("refused"))
         return rows.select(*((UNIT, BLOC) if self.has_blocs else (UNIT,)), *self.layout.written)
 
-    def _stray_count(self) -> int:
-        """Return how many competing units name no bloc. A row that one of some namesakes owns has refused them."""
-        refused = (
-            self.rows.filter(pl.col(STATUS).is_null()).select(UNIT, BLOC_NUMBER, RANKED).collect()
-        )
-        lacks_bloc = pl.col(BLOC_NUMBER) == NO_BLOC_NUMBER
-        names = one_spelling(refused[UNIT].cast(pl.String).fill_null(""))
-        is_stray = lacks_bloc.all().over(UNIT) & pl.col(RANKED)
-        return len(refused.with_columns(names.alias(UNIT)).filter(is_stray))
+    def _stray_counts(self) -> pl.Series:
+        """Return for each row how many refused, competing units may be in its bloc without being listed there."""
+        is_refused = pl.col(STATUS).is_null()
+        refused = self.rows.filter(is_refused).select(UNIT, BLOC, BLOC_NUMBER, RANKED).collect()
+        blocs = self.rows.select(pl.col(BLOC).cast(pl.String).fill_null("")).collect().to_series()
+        claims = _claims_on_other_blocs(self.bad, refused.filter(RANKED))
+        by_name = {name: claims[name_key(name)] for name in blocs.unique()} if claims else {}
+        counts = blocs.replace_strict(by_name, default=0, return_dtype=pl.Int64)
+        return counts + _count_without_bloc(refused)
+
+
+def _count_without_bloc(refused: pl.DataFrame) -> int:
+    """Return how many competing units name no bloc. A row that one of some namesakes owns has refused them."""
+    lacks_bloc = pl.col(BLOC_NUMBER) == NO_BLOC_NUMBER
+    names = one_spelling(refused[UNIT].cast(pl.String).fill_null(""))
+    is_stray = lacks_bloc.all().over(UNIT) & pl.col(RANKED)
+    return len(refused.with_columns(names.alias(UNIT)).filter(is_stray))
+
+
+def _claims_on_other_blocs(bad: Sequence[BadCell], refused: pl.DataFrame) -> Counter[str]:
+    """Return by the key of a bloc how many *refused* units name it, but are listed in another."""
+    named = {
+        (name_key(str(cell.unit)), name_key(cell.found.values[side].en))
+        for cell in bad
+        if cell.found.code == TWO_BLOCS
+        for side in ("first", "second")
+    }
+    if not named:
+        return Counter()
+    rows = refused.select(UNIT, BLOC).iter_rows()
+    listed = {(name_key(str(unit)), name_key(str(bloc))) for unit, bloc in rows}
+    competing = {unit for unit, _ in listed}
+    return Counter(bloc for unit, bloc in named - listed if unit in competing)
 
 
 def warn_of_absent_units(absent: pl.Series, file: str) -> Iterator[Diagnostic]:

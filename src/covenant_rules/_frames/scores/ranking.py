@@ -52,12 +52,11 @@ def ranks(table: pl.DataFrame, ranking: Ranking) -> pl.DataFrame:
         return pl.concat(ranked, rechunk=True)
 
 
-def beside_strays(places: pl.DataFrame, count: int) -> pl.DataFrame:
-    """Return the *places* of `ranks` without ranks, if *count* refused units name no bloc and so may be in any."""
-    if not count:
-        return places
+def beside_strays(places: pl.DataFrame, counts: pl.Series) -> pl.DataFrame:
+    """Return the *places* of `ranks`, without a rank where *counts* further refused units may be in the row's bloc."""
     rank, _, worst = RANKS
-    return places.with_columns(pl.lit(None, places[rank].dtype).alias(rank), pl.col(worst) + count)
+    counts = counts.cast(places[worst].dtype)
+    return places.with_columns(pl.when(counts == 0).then(pl.col(rank)), pl.col(worst) + counts)
 
 
 def whole_blocs(table: pl.DataFrame) -> list[pl.DataFrame]:
