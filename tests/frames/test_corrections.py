@@ -6,6 +6,7 @@
 import sys
 from random import Random
 
+import polars as pl
 import pytest
 from tests.frames.dirty_tables import ONLY_COLUMNS, UNIT_BY_UNIT
 from tests.frames.true_years import TARGET, WEIGHTS, as_long, covenant, frame
@@ -141,6 +142,47 @@ def test_a_row_of_a_later_stage_moves_no_unit_to_another_bloc(way):
     with replaced(way):
         scores = cr.score(covenant(periods=False), frame(rows), stage="self")
     assert scores.table.select("unit", "bloc").rows() == [("An", "x"), ("Ba", "x")]
+
+
+@pytest.mark.parametrize("way", [ONLY_COLUMNS, UNIT_BY_UNIT], ids=["columns", "by unit"])
+@pytest.mark.parametrize("blocs", ["xyz", (1000, 2000, 3000), (1.0, 2.0, 3.0)])
+@pytest.mark.parametrize("is_ranked", [True, False])
+def test_neither_bloc_that_a_unit_names_is_ranked_without_it(way, blocs, is_ranked):
+    x, y, z = blocs
+    figures = {"rate": 50, "late": 0, "done": 0, TARGET: 100}
+    places = [("An", x, "self"), ("Ba", x, "self"), ("Ca", y, "self"), ("Du", z, "self"), ("An", y, "final")]
+    rows = [
+        {"unit": unit, "bloc": bloc, "stage": stage, "ranked": is_ranked or unit != "An", **figures}
+        for unit, bloc, stage in places
+    ]
+    with replaced(way):
+        scores = cr.score(covenant(periods=False), pl.DataFrame(rows), stage="final")
+    beside_an = (None, 1, 2) if is_ranked else (1, 1, 1)
+    assert scores.table.select("rank", "rank_best", "rank_worst").rows()[1:] == [beside_an, beside_an, (1, 1, 1)]
+
+
+@pytest.mark.parametrize("way", [ONLY_COLUMNS, UNIT_BY_UNIT], ids=["columns", "by unit"])
+@pytest.mark.parametrize("shape", [list, as_long], ids=["wide", "long"])
+@pytest.mark.parametrize(
+    ("last_row", "is_doubtful"),
+    [
+        *(({"unit": name}, True) for name in ("An Bìn", "An Bìnhh", "An Bìmh", "An Bìhn", "An Bính", "Xã An Binh")),
+        ({"unit": "An Bìn", "rate": "", "not_applicable:b": "có"}, True),
+        ({"unit": "An Bìn", "late": 0}, False),  # it reports late, and gives most figures
+        ({"unit": "An Bìn", "bloc": "y"}, False),
+        ({"unit": "An Bình 2"}, False),
+        ({"unit": "Phòng B"}, False),
+        ({"unit": "Tân Phú"}, False),
+    ],
+)
+def test_a_few_figures_under_a_new_name_one_slip_away_may_be_a_correction(way, shape, last_row, is_doubtful):
+    figures = {"bloc": "x", "stage": "self", "rate": 50, "late": 0, "done": 0, TARGET: 100}
+    rows = [{"unit": unit, **figures} for unit in ("An Bình", "Phòng A")]
+    rows.append({"bloc": "x", "stage": "final", "rate": 80} | last_row)
+    with replaced(way):
+        scores = cr.score(covenant(periods=False), frame(shape(rows)), stage="final")
+    refused = {("An Bình", "E527"), (last_row["unit"], "E527")} if is_doubtful else set()
+    assert {(cell.unit, cell.found.code) for cell in scores.bad} == refused
 
 
 if __name__ == "__main__":

@@ -100,6 +100,17 @@ def test_a_correction_under_another_spelling_is_named(name, expected):
     assert codes(problems) == expected
 
 
+def test_a_correction_under_a_misspelt_name_is_refused_until_both_are_registered():
+    sheet = RATES | {"corrects": {"appraised": "self"}}
+    table = "unit,stage,on_time,pleased\nAn Bình,self,100,100\nAn Bìn,appraised,50,".encode()
+    with pytest.raises(cr.CovenantError, match="E527") as refusal:
+        cr.load(sheet, reports=table)
+    assert len(refusal.value.bloc.registrations) == 2
+
+    units = [cr.model.Registration("binh", "An Bình"), cr.model.Registration("bin", "An Bìn")]
+    assert totals(cr.load(sheet, registrations=units, reports=table))["binh"] == 100
+
+
 def test_a_late_unit_whose_name_has_other_accents_is_scored():
     table = "unit,stage,on_time\nTân Thạnh,self,100\nTân Thành,appraised,50"
     bloc = cr.load(RATES | {"corrects": {"appraised": "self"}}, reports=table.encode())

@@ -11,7 +11,12 @@ from collections.abc import Iterable, Mapping, Sequence
 import polars as pl
 from attrs import frozen
 
-from covenant_rules._frames.pivoting.corrections import StageCells, changed_authorities, laid_over
+from covenant_rules._frames.pivoting.corrections import (
+    StageCells,
+    changed_authorities,
+    laid_over,
+    misspelt_corrections,
+)
 from covenant_rules._frames.pivoting.placing import Placer, headings_of
 from covenant_rules._frames.pivoting.unit_rows import Units, units_of
 from covenant_rules._frames.reading.cells import BadCell, Finding
@@ -68,6 +73,7 @@ def pivot(
     refusals = list(units.refusals)
     warnings: list[Finding] = []
 
+    by_stage: list[StageCells] = []
     in_force: list[StageCells] = []
     has_equal_repeats = False
     for number in range(len(stages)):
@@ -83,12 +89,15 @@ def pivot(
             is_correction=number > 0,
         )
         cells = placer.place()
+        by_stage.append(cells)
         refusals += placer.refusals
         has_equal_repeats |= placer.has_equal_repeats
         if placer.is_correction:
             warnings += changed_authorities(in_force[-1], cells, rows, names[UNIT])
             cells = laid_over(in_force[-1], cells, rows)
         in_force.append(cells)
+    if len(stages) > 1 and not registry.bloc.registrations:
+        refusals += misspelt_corrections(by_stage, rows, units, stage_of)
 
     # Programs rely on the types of names and blocs: text in these cases, and else as they gave them.
     is_completed = source.cells <= SMALL_CELLS and (units.has_filled_blocs or has_equal_repeats)

@@ -131,7 +131,9 @@ def attach_reports(
     gathered = draft_reports(vocabulary, unread.watched(cells) if unread else cells, problems)
     # Without registrations, a misspelt name makes a new unit. Once figures are inherited, both names seem to report.
     are_registered = vocabulary.unit_titles and not are_units_new
-    similar_units = [] if are_registered else list(check_units(list(gathered)))
+    similar_units = (
+        [] if are_registered else list(check_units(list(gathered), bloc.covenant.corrects))
+    )
     completed = complete_corrections(gathered, bloc, problems)
     drafts = {(draft.unit, draft.stage): draft for draft in completed}
     reports = tuple(draft.report() for draft in drafts.values())

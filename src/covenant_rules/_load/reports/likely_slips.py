@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from collections import defaultdict
-from collections.abc import Callable, Collection, Container, Iterable, Iterator, Sequence
+from collections.abc import Callable, Collection, Container, Iterable, Iterator, Mapping, Sequence
 from fractions import Fraction
 from functools import partial
 
@@ -11,6 +11,7 @@ from covenant_rules._common.diagnostics import Diagnostic, Span, diagnostic
 from covenant_rules._common.language import Text, number_text, word
 from covenant_rules._common.memo import MemoizedFunction
 from covenant_rules._common.names import name_key
+from covenant_rules._common.stages import corrected_stages, stage_key
 from covenant_rules._common.unit_names import have_other_accents
 from covenant_rules._compiler.fraction_doubts import (
     PercentColumn,
@@ -38,7 +39,11 @@ from covenant_rules._load.reports.outliers import distinct_figures
 from covenant_rules._load.tabular.cells import SELF_SCORE, Cell, Origin
 from covenant_rules._load.tabular.grid import Grid
 from covenant_rules._load.tabular.mentioned_points import rates_titled_as_criteria
-from covenant_rules._load.tabular.plausibility import likely_split_units, similarly_spelt_stages
+from covenant_rules._load.tabular.plausibility import (
+    likely_misspelt_corrections,
+    likely_split_units,
+    similarly_spelt_stages,
+)
 from covenant_rules._load.tabular.vocabulary import Vocabulary
 
 SIMILAR_STAGES = "W502"
@@ -74,21 +79,45 @@ def check_stages(drafts: Collection[Draft]) -> Iterator[Diagnostic]:
             yield diagnostic(SIMILAR_STAGES, first.value_span, stage=stage, near=near)
 
 
-def check_units(drafts: Collection[Draft]) -> Iterator[Diagnostic]:
+def check_units(drafts: Collection[Draft], corrects: Mapping[str, str]) -> Iterator[Diagnostic]:
     """Refuse an unregistered unit that is written like another. If both report the same figure, they are two."""
     if _all_share_a_figure(drafts):
         return  # the usual case, which needs no set for each unit
+    locate = unit_locator(drafts)
+    blocs = {draft.unit: name_key(draft.bloc) for draft in drafts if draft.bloc}
+    pairs = [*_split_units(drafts, blocs), *_misspelt_corrections(drafts, blocs, corrects)]
+    for unit, near in dict.fromkeys(pairs):
+        related = tuple(filter(None, [locate(near)]))
+        yield diagnostic(SIMILAR_UNITS, locate(unit), related=related, unit=unit, near=near)
+
+
+def _split_units(drafts: Collection[Draft], blocs: Mapping[str, str]) -> Iterator[tuple[str, str]]:
     reported: dict[str, set[tuple[str, str]]] = defaultdict(set)
     for draft in drafts:
         reported[draft.unit].update((draft.stage, key) for key in (*draft.values, *draft.stated))
-    locate = unit_locator(drafts)
-    blocs = {draft.unit: name_key(draft.bloc) for draft in drafts if draft.bloc}
     for unit, near in likely_split_units(reported, blocs):
         keys, near_keys = ({key for _, key in reported[each]} for each in (unit, near))
         if keys & near_keys and have_other_accents(unit, near):
             continue  # a neighbour that reports late, as Tân Thành beside Tân Thạnh
-        related = tuple(filter(None, [locate(near)]))
-        yield diagnostic(SIMILAR_UNITS, locate(unit), related=related, unit=unit, near=near)
+        yield unit, near
+
+
+def _misspelt_corrections(
+    drafts: Collection[Draft], blocs: Mapping[str, str], corrects: Mapping[str, str]
+) -> Iterator[tuple[str, str]]:
+    stages = {draft.stage for draft in drafts}
+    keys = set(map(stage_key, stages))
+    correcting = {stage for stage in stages if keys.intersection(corrected_stages(stage, corrects))}
+    by_unit: dict[str, list[Draft]] = defaultdict(list)
+    for draft in drafts:
+        by_unit[draft.unit].append(draft)
+
+    def reported(unit: str) -> set[tuple[str, str]]:
+        cells = ((draft.stage, key) for draft in by_unit[unit] for key in draft.cells)
+        return {(stage, key) for stage, key in cells if not key.startswith(f"{SELF_SCORE}:")}
+
+    newcomers = [unit for unit in by_unit if all(d.stage in correcting for d in by_unit[unit])]
+    return likely_misspelt_corrections(newcomers, {unit: unit for unit in by_unit}, blocs, reported)
 
 
 def _all_share_a_figure(drafts: Collection[Draft]) -> bool:
