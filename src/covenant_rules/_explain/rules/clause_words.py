@@ -353,8 +353,10 @@ class ClauseWords:
         Most keys depend on the effect: a scoring line "earns", a bonus "adds" and a penalty "deducts".
         The verbs are kept apart because caps and tie-breakers count only bonuses and penalties.
         """
-        if each.is_subtracted:  # "20 points, 2 points less for each case"
-            return "less"
+        if (
+            each.is_subtracted
+        ):  # "2 points less for each case", "each 1 case above 3 takes 2 points off"
+            return "less" if each.threshold is None else "step_less"
         if each.base_points != ZERO:  # "6 points. Each full 10 above 100 earns 2 points more"
             return f"more_{self.effect}"
         if each.threshold is not None:  # "each full 10 above 100 adds 2 points"
