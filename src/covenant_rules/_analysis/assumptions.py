@@ -61,6 +61,7 @@ from covenant_rules._engine.formula.tree import (
 from covenant_rules._engine.model.caps import CAPS
 from covenant_rules._engine.model.terms import Combine
 from covenant_rules._engine.rules.indicators import LEADER_RULE
+from covenant_rules._engine.rules.percent_bonus import MOST_SETTING
 from covenant_rules._engine.rules.rule import (
     POINTS_SETTING,
     fits_declared_result,
@@ -241,9 +242,24 @@ def _symbolic_criterion(criterion: Criterion, assumed: AssumedSymbols) -> Criter
         standard_points = updates.get("points") if item.points == criterion.points else None
         return _symbolic_line(item, assumed, standard_points)
 
-    items = tuple(map(symbolic_item, criterion.items))
+    items = criterion.items
+    if "points" in updates and criterion.bonus_shares:
+        award, bonus, *further = items  # the order in which an own indicator is written out
+        assert isinstance(bonus, Line)
+        items = (award, _with_shares(bonus, criterion.bonus_shares, updates["points"]), *further)
+    items = tuple(map(symbolic_item, items))
     # Emptying `made_of` turns off the check that refuses a copy which was changed after loading.
     return evolve(criterion, items=items, made_of=(), **updates)
+
+
+def _with_shares(bonus: Line, shares: Mapping[str, Fraction], standard: Symbol) -> Line:
+    """Return an indicator's *bonus* with those amounts that are *shares* of the assumed *standard* points."""
+    amounts = {
+        name: tree.multiply(tree.constant(share), standard) for name, share in shares.items()
+    }
+    at_most: Any = amounts.pop(MOST_SETTING, bonus.at_most)
+    # `_symbolic_line` builds its formula again, since the line has the points of its criterion.
+    return evolve(bonus, bound={**bonus.bound, **amounts}, at_most=at_most, made_of=())
 
 
 def _with_settings_by_line(covenant: Covenant, assumed: AssumedSymbols) -> AssumedSymbols:

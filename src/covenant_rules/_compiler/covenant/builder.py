@@ -22,7 +22,12 @@ from covenant_rules._compiler.covenant.lines import compile_lines
 from covenant_rules._compiler.covenant.measures import compile_source
 from covenant_rules._compiler.covenant.nesting import check_headings, scored_criteria, walk_criteria
 from covenant_rules._compiler.covenant.posts import check_posts
-from covenant_rules._compiler.covenant.ready import compile_indicator, expand, with_recomputed_bonus
+from covenant_rules._compiler.covenant.ready import (
+    bonus_shares,
+    compile_indicator,
+    expand,
+    with_recomputed_bonus,
+)
 from covenant_rules._compiler.covenant.slot_rules import checked_rule
 from covenant_rules._compiler.covenant.standard_points import (
     with_full_means,
@@ -262,7 +267,9 @@ def _compile_criterion(shape: shapes.Criterion, path: PathKey, scope: LineScope)
 
     items = compile_lines(shape, criterion=shape, path=path, scope=scope)
     lines = Filling(items, shape.title, shape.combine or Combine.SUM, scope.made_from.get(shape.id))
-    return _build_criterion(shape, lines, slot, path, problems)
+    criterion = _build_criterion(shape, lines, slot, path, problems)
+    shares = bonus_shares(shape, scope)
+    return evolve(criterion, bonus_shares=FrozenDict(shares)) if shares else criterion
 
 
 def _figure_for_information(shape: shapes.Criterion, path: PathKey, scope: LineScope) -> Criterion:

@@ -215,6 +215,14 @@ def _in_points(settings: Mapping[str, Plain], points: Fraction) -> dict[str, Pla
     return worked_out
 
 
+def bonus_shares(shape: shapes.Criterion, scope: LineScope) -> dict[str, Fraction]:
+    """Return the amounts of an own indicator's bonus that are per cents of its points: `each: 10%` is 1/10."""
+    written = scope.indicator_settings.get(shape.id, {})
+    if EACH_SETTING not in written:  # there is no bonus
+        return {}
+    return percents_in_points(python_values(written), Fraction(1))
+
+
 def with_recomputed_bonus(
     copy: shapes.Criterion, original_id: str, scope: LineScope
 ) -> shapes.Criterion:

@@ -305,6 +305,7 @@ class Criterion:
     criterion that it was made from. *caution* is printed beside the wording: the words differ from the lines, or
     nobody has confirmed them. Where a wording *is_read_whole*, papers and forms print the lines alone.
     *documents* says what units are asked to hand in, and is only printed.
+    *bonus_shares* has the amounts of its indicator's bonus that were written in per cent, as shares of its points.
     """
 
     id: str
@@ -325,6 +326,7 @@ class Criterion:
     caution: Text | None = field(default=None, eq=False, repr=False, kw_only=True)
     is_read_whole: bool = field(default=False, eq=False, repr=False, kw_only=True)
     documents: str | None = field(default=None, repr=False, kw_only=True)
+    bonus_shares: Mapping[str, Fraction] = field(factory=dict, eq=False, repr=False, kw_only=True)
     _only_posts_drop: bool = field(default=False, repr=False, kw_only=True)  # see `posts.py`
 
     __repr__ = brief_repr
