@@ -78,6 +78,26 @@ def test_rows_with_one_code_are_one_person_and_namesakes_stay_apart_across_files
     assert totals([as_csv(header, rows) for rows in files]) == {f"{AN} (CB01)": 88, f"{AN} (CB02)": None}
 
 
+@pytest.mark.parametrize("others", [0, 300])
+@pytest.mark.parametrize(
+    ("label", "first", "second"),
+    [("Mã CB", "CB01", "cb-1"), ("Mã CB", "CB01", "-"), ("Mã CB", "CB01", "nt"), ("Đơn vị", "Phòng A", "nt")],
+)
+def test_another_spelling_or_a_ditto_mark_makes_no_second_person(label, first, second, others, tmp_path):
+    rows = [[AN, first, 60, ""], [AN, second, "", 28], *([f"Người {n}", "x", 1, 1] for n in range(others))]
+    for scored in by_every_route(["Họ và tên", label], rows, tmp_path):
+        assert (len(scored), scored[AN]) == (others + 1, 88)
+
+
+def test_two_files_may_write_a_code_with_and_without_zeros_but_other_codes_are_in_doubt():
+    def files(code):
+        return [as_csv(["Mã số", "Họ và tên"], [row]) for row in (["007", AN, 60, ""], [code, AN, "", 28])]
+
+    assert totals(files("7")) == {AN: 88}
+    with pytest.raises(cr.CovenantError, match="E528"):
+        totals(files("H32"))
+
+
 def test_new_figures_reach_the_namesakes_of_an_earlier_table():
     header = ["Mã CB", "Họ và tên"]
     bloc = cr.load(STAFF, reports=as_csv(header, [["CB01", AN, 1, 1], ["CB02", AN, 2, 2]]))

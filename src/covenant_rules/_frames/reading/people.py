@@ -9,7 +9,7 @@ from covenant_rules._frames.not_plain import NotPlainError
 from covenant_rules._frames.reading.sources import ROW, as_text
 from covenant_rules._frames.reading.spellings import one_spelling
 from covenant_rules._load.tabular.cells import UNIT
-from covenant_rules._load.tabular.identity import name_with_code
+from covenant_rules._load.tabular.identity import identity_key, name_with_code
 from covenant_rules._load.tabular.layout import Layout
 
 NAME, CODE, OFFICE = "name", "code", "office"
@@ -45,6 +45,9 @@ def with_codes_of_namesakes(
         raise NotPlainError(cause="namesakes")
     if namesakes.is_empty():
         return rows
+    codes = namesakes[CODE].unique()
+    if len(set(map(identity_key, codes)) - {""}) < len(codes):  # such as `01` beside `1`, or a dash
+        raise NotPlainError(cause="namesakes")
     pairs = written.join(namesakes, on=ROW, how="semi").select(ROW, NAME, CODE).iter_rows()
     names = {row: name_with_code(clean_name(name), code) for row, name, code in pairs}
     as_written = pl.col(unit_column).cast(pl.String)

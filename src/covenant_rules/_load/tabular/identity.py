@@ -14,11 +14,11 @@ from typing import TypeVar
 from attrs import evolve
 
 from covenant_rules._common.language import fold_for_search
-from covenant_rules._common.names import clean_name
+from covenant_rules._common.names import clean_name, name_key
 from covenant_rules._common.semantics import undone
 from covenant_rules._load.tabular.cells import UNIT
 from covenant_rules._load.tabular.grid import Grid, cell_text
-from covenant_rules._load.tabular.labels import PERSON, STAFF, column_role
+from covenant_rules._load.tabular.labels import PERSON, STAFF, column_role, is_ditto
 
 Column = TypeVar("Column")
 
@@ -28,6 +28,7 @@ _FAMILY_NAME = re.compile(r"ho(,? (va )?(ten |chu )?(dem|lot))?")
 _GIVEN_NAME = "ten"
 _NO_LABEL = re.compile(r"|Unnamed: \d+")  # pandas names a blank header so
 _CODE = re.compile(r"(ma( so)?|so hieu)( (?P<whose>.+))?")  # `Mã CB`, `Mã số cán bộ`, `Mã xã`
+_RUN = re.compile(r"[0-9]+|[^\W0-9_]+")  # of digits, or of letters
 _SEARCHED_ROWS = 70  # the titles, the header and a sample under it
 _SEARCHED_COLUMNS = 8
 
@@ -137,6 +138,19 @@ def with_whole_names(grid: Grid, column: int | None) -> Grid:
         else:
             values[row] = cells
     return evolve(grid, values=values)
+
+
+def identity_key(text: str) -> str:
+    """Return what all spellings of a code or an office share; empty for a dash or a ditto mark, which name none.
+
+    Excel drops the zeros before a code that it takes for a number.
+
+    >>> [identity_key(text) for text in ("CB01", "cb-1", "00123", "-", "nt")]
+    ['cb 1', 'cb 1', '123', '', '']
+    """
+    if is_ditto(text):
+        return ""
+    return " ".join(run.lstrip("0") or "0" for run in _RUN.findall(name_key(text)))
 
 
 def name_with_code(name: str, code: object) -> str:

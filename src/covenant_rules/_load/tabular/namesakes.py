@@ -3,15 +3,16 @@
 from __future__ import annotations
 
 from collections import defaultdict
-from collections.abc import Iterable, Iterator, Sequence
+from collections.abc import Iterable, Iterator, Mapping, Sequence
+from itertools import chain
 from typing import NamedTuple
 
 from covenant_rules._common.diagnostics import Diagnostic, diagnostic
 from covenant_rules._common.names import clean_name, name_key
 from covenant_rules._common.semantics import undone
-from covenant_rules._load.tabular.cells import Cell, PlainRows
+from covenant_rules._load.tabular.cells import TASK, Cell, PlainRows, expand_bundles
 from covenant_rules._load.tabular.grid import Grid
-from covenant_rules._load.tabular.identity import name_with_code
+from covenant_rules._load.tabular.identity import identity_key, name_with_code
 from covenant_rules._load.tabular.vocabulary import Vocabulary
 
 ONE_OR_TWO_PEOPLE = "E528"
@@ -52,29 +53,29 @@ def _told_apart(
     vocabulary: Vocabulary,
     problems: list[Diagnostic],
 ) -> Iterator[Cell]:
-    first_cells: dict[_Person, Cell] = {}
+    cells_of: dict[_Person, list[Cell]] = defaultdict(list)
     people = list(map(_person, cells))
     for person, cell in zip([*map(_person, earlier), *people], [*earlier, *cells], strict=True):
         if person.name and not isinstance(cell.value, PlainRows):
-            first_cells.setdefault(person, cell)
+            cells_of[person].append(cell)
     by_name: dict[str, list[_Person]] = defaultdict(list)
-    for person in first_cells:
+    for person in cells_of:
         by_name[vocabulary.unit(person.name) or name_key(person.name)].append(person)
 
     new_names: dict[_Person, str] = {}
     for of_name in by_name.values():
         if len(of_name) == 1 and not vocabulary.unit_titles:
             continue
-        names = _names_with_codes(of_name, vocabulary)
+        names = _names_with_codes({each: cells_of[each] for each in of_name}, vocabulary)
         new_names |= names
         if not names and (pair := _differing_pair(of_name)):
             first, second = pair
             problems.append(
                 diagnostic(
                     ONE_OR_TWO_PEOPLE,
-                    first_cells[second].unit_span,
+                    cells_of[second][0].unit_span,
                     related=tuple(
-                        first_cells[each].unit_span for each in of_name if each != second
+                        cells_of[each][0].unit_span for each in of_name if each != second
                     ),
                     unit=second.name,
                     first=first.code or first.office,
@@ -95,27 +96,51 @@ def _person(cell: Cell) -> _Person:
     return _Person(cell.unit, code, office, cell.bloc)
 
 
-def _names_with_codes(people: Sequence[_Person], vocabulary: Vocabulary) -> dict[_Person, str]:
+def _names_with_codes(
+    people: Mapping[_Person, Sequence[Cell]], vocabulary: Vocabulary
+) -> dict[_Person, str]:
     """Return a name for each of some *people* of one name, if their codes tell them apart; else nothing."""
-    if not all(person.code for person in people):
+    by_code: dict[str, list[_Person]] = defaultdict(list)
+    for person in people:
+        by_code[identity_key(person.code)].append(person)
+    if "" in by_code:
         return {}
-    names = {person: name_with_code(clean_name(person.name), person.code) for person in people}
+    names = {
+        person: name_with_code(clean_name(person.name), alike[0].code)
+        for alike in by_code.values()
+        for person in alike
+    }
     if vocabulary.unit_titles:  # an earlier table may have given the units these names
         return names if vocabulary.unit_titles.keys() >= set(names.values()) else {}
-    return names if len({name_key(person.code) for person in people}) > 1 else {}
+    if len(by_code) == 1:
+        return {}
+    # Two offices may number one list in two ways. So two codes must meet in a table, or report the same figure.
+    seen = [
+        _tables_and_figures(chain.from_iterable(map(people.__getitem__, alike)), vocabulary)
+        for alike in by_code.values()
+    ]
+    return names if sum(map(len, seen)) > len(set().union(*seen)) else {}
+
+
+def _tables_and_figures(cells: Iterable[Cell], vocabulary: Vocabulary) -> set[object]:
+    found: set[object] = set()
+    for cell in expand_bundles(cells):
+        figure = TASK if cell.origin.lists_tasks else vocabulary.key_for(cell.measure)
+        found.update([cell.origin.grid, (cell.stage, figure)])
+    return found
 
 
 def _differing_pair(people: Sequence[_Person]) -> tuple[_Person, _Person] | None:
     """Return two of some *people* of one name who have different codes, or no code and two offices in one bloc."""
-    by_code = {name_key(person.code): person for person in people if person.code}
+    by_code = {code: person for person in people if (code := identity_key(person.code))}
     if len(by_code) > 1:
         first, second, *_ = by_code.values()
         return first, second
     first_in_bloc: dict[str, _Person] = {}
     for person in people:
-        if person.office:
+        if office := identity_key(person.office):
             first = first_in_bloc.setdefault(name_key(person.bloc), person)
-            have_one_code = first.code and person.code
-            if not have_one_code and name_key(first.office) != name_key(person.office):
+            have_one_code = identity_key(first.code) and identity_key(person.code)
+            if not have_one_code and identity_key(first.office) != office:
                 return first, person
     return None
