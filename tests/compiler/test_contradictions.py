@@ -164,6 +164,7 @@ CASES = {
     "E676 proposal": lambda: (
         flag(quota=ONE, proposed={"flag": ["b"]}),
         (flag([{"registered": "flag"}], ONE, registered={"flag": ["b"]}), ["b"]),
+        (flag(quota=ONE, proposed={"flag": ["a"]}), ["a"]),
     ),
     "E683 choice": lambda: (
         flag(quota=ONE, decided=[{"unit": "b", "award": "flag", **MEETING}]),

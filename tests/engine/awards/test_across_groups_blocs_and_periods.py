@@ -150,7 +150,6 @@ def test_spoilt_papers_count_for_nobody_and_seats_span_the_blocs(policy, winners
         (election("spoilt: 1, votes: {a: 6, b: 1}"), ["E675"]),
         (election("spoilt: 2, votes: {a: 6}"), ["E883"]),
         (election("spoilt: 8, votes: {a: 0}"), ["E883"]),
-        (flag(facts="proposed: {flag: [a]}"), ["E676"]),
         (
             flag("{violation: any}", facts="violations: [{unit: a, kind: không phát hiện}, {unit: b, kind: trễ}]"),
             ["E674"],

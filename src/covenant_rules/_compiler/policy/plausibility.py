@@ -32,7 +32,7 @@ from covenant_rules._engine.model.conditions import (
     Not,
     OfUnit,
 )
-from covenant_rules._engine.model.policy import NEXT, ClassRule, Order, Policy, Quota, To, Violation
+from covenant_rules._engine.model.policy import NEXT, ClassRule, Policy, Quota, To, Violation
 from covenant_rules._engine.scoring.score import score
 
 OVERLAPPING_GROUPS = "W670"
@@ -41,7 +41,6 @@ ONLY_OF_PEOPLE = "E673"
 UNNAMED_VIOLATION = "W674"
 MAY_BE_NO_VIOLATION = "E674"
 MORE_VOTES_THAN_PAPERS = "E675"
-IDLE_PROPOSAL = "E676"
 UNKNOWN_EARLIER_AWARD = "W489"
 SKIPS_TERMS = "W685"
 TWO_CLASSES = "E692"
@@ -166,23 +165,6 @@ def check_votes(policy: Policy, problems: Problems) -> None:
                 papers=papers,
                 seats=seats[name],
             )
-
-
-def check_proposals(policy: Policy, problems: Problems) -> None:
-    """Refuse the first name under `proposed` that an award does not look at.
-
-    A person counts for an award to people. A unit counts only if the award's quota takes units in the listed order.
-    """
-    people = {person.person for person in policy.year.people}
-    for award in policy.awards:
-        gives_order = award.quota is not None and award.quota.order is Order.LISTED
-        takes_units_as_listed = gives_order and not award.to_people
-        for number, who in enumerate((policy.year.proposed or {}).get(award.id, ())):
-            has_effect = award.to_people if who in people else takes_units_as_listed
-            if not has_effect:
-                path = ("facts", "proposed", award.id, number)
-                problems.add(IDLE_PROPOSAL, path, who=who, award=award.id)
-                break
 
 
 def check_classes_below(policy: Policy, problems: Problems) -> None:

@@ -227,4 +227,3 @@ def check_plausibility(context: Context) -> None:
     plausibility.check_earlier_awards(policy, context.bloc.links, earlier_awards, problems)
     plausibility.check_classes_below(policy, problems)
     plausibility.check_votes(policy, problems)
-    plausibility.check_proposals(policy, problems)

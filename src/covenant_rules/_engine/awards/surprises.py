@@ -43,10 +43,11 @@ from covenant_rules._engine.model.conditions import (
     Not,
     walk_condition,
 )
-from covenant_rules._engine.model.policy import ALL, LOST, AwardRule, ClassRule, Policy
+from covenant_rules._engine.model.policy import ALL, LOST, AwardRule, ClassRule, Order, Policy
 from covenant_rules._engine.scoring.standing import Standings
 
 ALONE_WITHOUT_GROUP = "E615"
+PROPOSED_IN_VAIN = "E676"
 DECIDED_IN_VAIN = "E680"
 CLASS_OVER_VETO = "E681"
 REPLACES_CLASS = "W681"
@@ -74,6 +75,7 @@ def verdict_refusals(
     if standings.bloc.awards is None or not is_deciding:
         return
     yield from _decisions_without_effect(outcome)
+    yield from _ignored_proposals(outcome)
     yield from _classes_over_vetoes(outcome)
     if not is_half_year(standings.stage):
         yield from _void_elections(outcome)
@@ -207,6 +209,27 @@ def _decisions_without_effect(outcome: _Outcome) -> Iterator[Located]:
         key = "class" if decided.class_ else "award"
         who = outcome.name(decided.unit)
         yield ("facts", "decided", number, key), diagnostic(code, who=who, title=policy.title(name))
+
+
+def _ignored_proposals(outcome: _Outcome) -> Iterator[Located]:
+    """Refuse the first name under `proposed` that an award does not look at, unless the list is just its winners.
+
+    A person counts for an award to people. A unit counts only if the award's quota takes units in the listed order.
+    """
+    policy = outcome.policy
+    people = {person.person for person in policy.year.people}
+    for award in policy.awards:
+        proposed = (policy.year.proposed or {}).get(award.id, ())
+        if outcome.states[award.id].keys() == set(proposed):
+            continue
+        gives_order = award.quota is not None and award.quota.order is Order.LISTED
+        takes_units_as_listed = gives_order and not award.to_people
+        for number, who in enumerate(proposed):
+            has_effect = award.to_people if who in people else takes_units_as_listed
+            if not has_effect:
+                refusal = diagnostic(PROPOSED_IN_VAIN, who=who, award=award.id)
+                yield ("facts", "proposed", award.id, number), refusal
+                break
 
 
 def _classes_over_vetoes(outcome: _Outcome) -> Iterator[Located]:
