@@ -25,7 +25,8 @@ def test_a_command_that_needs_no_reports_warns_only_of_a_wrong_name(command, nam
 
 
 @pytest.mark.parametrize(
-    ("name", "exit_code"), [("link.yaml", 1), ("Links.yml", 1), ("links.yaml.txt", 1), ("link.docx", 0)]
+    ("name", "exit_code"),
+    [("link.yaml", 1), ("Links.yml", 1), ("links.yaml.txt", 1), ("link.docx", 0), ("links.yaml.bak", 0)],
 )
 def test_a_misnamed_part_stops_scoring_and_a_paper_does_not(name, exit_code, tmp_path, capsys):
     year = copytree(EXAMPLE, tmp_path / "year")

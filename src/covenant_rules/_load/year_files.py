@@ -106,7 +106,8 @@ class Files:
             if lacks_covenant and path.name.casefold().startswith(_stem(COVENANT)):
                 wanted = WORKBOOK if is_workbook(path) else COVENANT
             if wanted not in (None, path.name):
-                is_yaml = not {".yaml", ".yml"}.isdisjoint(map(str.lower, path.suffixes))
+                # Notepad adds `.txt` by itself, while `awards.yaml.bak` was put aside on purpose.
+                is_yaml = path.name.lower().removesuffix(".txt").endswith((".yaml", ".yml"))
                 is_that_part = is_yaml and wanted in (REGISTRATIONS, AWARDS, LINKS)
                 code = MISNAMED_PART if is_that_part else MISNAMED_FILE
                 yield diagnostic(code, Span(str(path), 1, 1), file=path.name, wanted=wanted)

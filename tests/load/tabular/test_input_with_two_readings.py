@@ -193,6 +193,20 @@ def test_a_file_that_is_not_read_is_refused_only_for_a_unit_without_a_report(tmp
         totals(tmp_path, registrations=units)
 
 
+@pytest.mark.parametrize(
+    "remark", ["Bằng chữ: Một tỷ đồng", "Ghi chú: huy động hàng tỷ đồng", "Ghi chú: đạt 3  tỷ đồng", "Ghi chú: «Khá»"]
+)
+def test_a_remark_under_the_table_is_neither_a_unit_of_money_nor_a_lost_letter(remark):
+    data = as_csv(["STT", "Đơn vị", "thu", "rate"], [1, AN, 1000, 75], [remark, "", "", ""])
+    assert totals(data) == {AN: earned(1000, 75)}
+
+
+@pytest.mark.parametrize("value", ["Miễn trừ", "Được miễn trừ", "KAD"])
+def test_the_word_for_an_exemption_exempts(value):
+    rows = [[AN, "not_applicable:1.1", value, "mới"], [AN, "rate", 75, ""]]
+    assert totals(as_csv(["unit", "measure", "value", "note"], *rows)) == {AN: earned(2000, 75)}
+
+
 @pytest.mark.parametrize(("value", "note"), [("bị từ chối", ""), ("xem sau", "mới"), ("", "Đã đề nghị")])
 def test_only_a_clear_yes_exempts(value, note):
     rows = [{"unit": AN, "measure": "not_applicable:1.1", "value": value, "note": note}]

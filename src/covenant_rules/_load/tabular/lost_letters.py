@@ -26,6 +26,7 @@ _BEFORE_LETTER = re.compile(r"\?(?=[^\W\d_])(?![\w-]{1,40}=)")
 _AFTER_INITIAL = re.compile(
     r"\b([bcdđðghlmnrstvxBCDĐÐGHLMNRSTVX]|[CcGgKkNnPpTt]h|[Nn]gh?|[Tt]r)\?(?![\w-]{1,40}=)"
 )
+_QUOTATION = re.compile("«([^«»]*)»")  # `«Khá»` ends like a garbled letter
 _MAX_QUOTED = 40  # characters
 
 
@@ -37,7 +38,10 @@ def has_lost_letters(text: str) -> bool:
     """
     if "?" in text and (_BEFORE_LETTER.search(text) or _AFTER_INITIAL.search(text)):
         return True
-    return not text.isascii() and any(sign in text for sign in GARBLED)
+    if text.isascii():
+        return False
+    unquoted = _QUOTATION.sub(r"\1", text)
+    return any(sign in unquoted for sign in GARBLED)
 
 
 def lost_letters_error(text: str, span: Span | None) -> Diagnostic:

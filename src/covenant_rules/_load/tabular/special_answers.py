@@ -26,8 +26,8 @@ _YES = re.compile(r"co|yes|true|1|x|y|[✓✔☑]")  # `Có`
 # `Không áp dụng` (does not apply), `Bị bác bỏ` (rejected), `Được miễn` (waived).
 _HOLDS = {
     NOT_APPLICABLE: re.compile(
-        r"khong (ap dung|thuoc (dien|doi tuong)|(duoc )?giao|danh gia)|(duoc )?mien|dung"
-        r"|not applicable|n/a|exempt"
+        r"khong (ap dung|thuoc (dien|doi tuong)|(duoc )?giao|danh gia)|(duoc )?mien( tru)?"
+        r"|dung|kad|not applicable|n/a|exempt"
     ),
     INVALID: re.compile(r"(bi )?(bac bo|loai)|khong hop le|rejected|invalid|not valid"),
     WAIVER: re.compile(r"(duoc )?mien|waived"),

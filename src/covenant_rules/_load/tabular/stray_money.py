@@ -24,8 +24,9 @@ STRAY_MONEY_UNIT = "E533"
 MONEY_UNIT = "(tỷ|tỉ|triệu|nghìn|ngàn) (đồng|vnd|vnđ)"
 
 _MAX_ROWS = 200  # that are searched outside the tables
-# After a number, as in `5 tỷ đồng`, it is an amount, and says nothing of other figures.
-_MONEY = re.compile(rf"(?<!\d )\b{MONEY_UNIT}\b", re.IGNORECASE)
+# An amount says nothing of other figures: `5 tỷ đồng`, `hàng tỷ đồng` (billions), or a sum `bằng chữ` (in words).
+_AMOUNT = re.compile(rf"(\d|\bhàng( chục| trăm)?)\s+{MONEY_UNIT}|bằng chữ.*", re.IGNORECASE)
+_MONEY = re.compile(rf"\b{MONEY_UNIT}\b", re.IGNORECASE)
 
 
 def check_stray_money(
@@ -51,10 +52,10 @@ def check_stray_money(
 def _mentions(tables: Mapping[Grid, Sequence[Table]]) -> Iterator[tuple[str, Span]]:
     """Yield each unit of money that stands above a Word table or in an unread cell, with its location."""
     for grid, grid_tables in tables.items():
-        if match := _MONEY.search(grid.caption):
+        if match := _MONEY.search(_AMOUNT.sub("", grid.caption)):
             yield match[0], grid.span(1, 1)
         for position in _unread_cells(grid, grid_tables):
-            if match := _MONEY.search(grid.text(*position)):
+            if match := _MONEY.search(_AMOUNT.sub("", grid.text(*position))):
                 yield match[0], grid.span(*position)
 
 
