@@ -136,6 +136,14 @@ def test_an_edit_that_is_not_used_is_named(book, cells):
     assert book.warnings()["E932"].span.line == 4
 
 
+@pytest.mark.parametrize("standard", [12, 12.5])
+def test_points_may_be_changed_alike_on_both_worksheets_and_the_examples_cleared(book, standard):
+    book.criterion("1", points=standard)
+    book.review("1", points=standard, examples=None)
+
+    assert points(book, "1", 1) == standard - 2
+
+
 @pytest.mark.parametrize(
     ("criteria", "review"),
     [

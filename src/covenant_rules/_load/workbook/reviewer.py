@@ -50,7 +50,7 @@ from covenant_rules._load.rule_text.typed import (
     measures_used_by,
     replace_rule,
 )
-from covenant_rules._load.tabular.grid import Box
+from covenant_rules._load.tabular.grid import Box, cell_text
 from covenant_rules._load.workbook.former_readings import check_former_reading
 from covenant_rules._load.workbook.review import (
     CORRECTION,
@@ -196,9 +196,13 @@ class Reviewer:
 
         If the row *is_stale*, the words were also edited on the worksheet Criteria. Those win, with a warning.
         """
-        # The number, the points and the examples are only there to be read.
-        for read_only in filter(None, map(row.edit, (NUMBER, POINTS, EXAMPLES))):
-            self._refuse_unused(read_only, "shown_only")
+        # The number, the points and the examples are only there to be read. Nothing is lost if such a cell was
+        # emptied, or now says what the worksheet Criteria does.
+        in_force = {NUMBER: criterion.get("id"), POINTS: criterion.get("points"), EXAMPLES: ""}
+        for column, value in in_force.items():
+            read_only = row.edit(column)
+            if read_only and read_only.text not in ("", cell_text(value)):
+                self._refuse_unused(read_only, "shown_only")
         for column, key in ((TITLE, "title"), (WORDING, "wording")):
             edited = row.edit(column)
             if edited is None:
