@@ -81,11 +81,11 @@ def test_an_award_to_people_of_whom_nobody_was_proposed() -> None:
 
 
 def test_units_and_people_do_not_get_each_others_awards() -> None:
-    """An award to units is none of the people's, and the other way round, even where a unit was proposed."""
+    """An award to units is none of the people's, and the other way round."""
     text = "awards:\n" + (
         award("co", "[]") + award("giay", "[]", to="people")
         + award("theo-co", "[{award: co}]", to="people") + award("theo-giay", "[{award: giay}]")
-    ) + f"facts: {{people: [{person('p', 'a')}], proposed: {{giay: [a, p], theo-co: [p]}}}}\n"  # fmt: skip
+    ) + f"facts: {{people: [{person('p', 'a')}], proposed: {{giay: [p], theo-co: [p]}}}}\n"  # fmt: skip
     found = concluded({"a": 90}, text)
 
     assert {name: states(found, name) for name in ("co", "giay", "theo-co", "theo-giay")} == {

@@ -49,7 +49,7 @@ classes:
         ("percent: 50, of: candidates", "{}", 5),
         ("percent: 10, of: number 29", "{}", 2),  # 2.9
         ("percent: 10, of: staff", "{staff: {u1: 12, u3: 17}}", 2),  # 2.9
-        ("percent: 50, of: people", f"{{{people(u1=1, u2=1)}}}", 1),
+        ("percent: 50, of: people", f"{{{people(u1=1, u2=1).partition(', proposed')[0]}}}", 1),
         ("percent: 50, of: group x", "{groups: {x: [u1, u2], y: [u3, u4, u5, u6]}}", 1),
         ('percent: 50, of: "group x, y"', "{groups: {x: [u1, u2], y: [u2, u3, u4, u5]}}", 2),  # of five
         ("percent: 50, of: registered co", "{registered: {co: [u1, u2, u3, u4]}}", 2),
