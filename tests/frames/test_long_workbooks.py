@@ -349,7 +349,7 @@ def test_only_usual_xml_is_cut_into_columns(name, tmp_path):
 def test_the_limits_count_the_rows_that_the_reader_does_not_see(limit, tmp_path):
     rows = [row | {"unit": f"Xã {number}"} for number, row in enumerate(clean_rows(Random(0)) * 30)]
     path = write(tmp_path / "in.xlsx", [LABELS, *rows], constant_memory=True)
-    with replaced({f"office.readers.{limit}": {"xlsx_reader.MAX_CELLS": 8000}.get(limit, 18_000)}):
+    with replaced({f"_load.readers.{limit}": {"xlsx_reader.MAX_CELLS": 8000}.get(limit, 18_000)}):
         assert way_taken(bloc(), path) == SLOW
     assert not (tmp_path / "out.parquet").exists()
 
