@@ -4,6 +4,7 @@ import ast
 import importlib
 import inspect
 import re
+import subprocess
 import sys
 from functools import cache
 from typing import get_args, get_origin
@@ -84,3 +85,8 @@ def test_a_class_shows_its_public_name():
     for _, name, value in public_values():
         if inspect.isclass(value) and is_ours(value):
             assert value.__name__ == name
+
+
+def test_the_model_is_there_without_an_import_of_its_own():
+    program = "import covenant_rules as cr; print(cr.model.Criterion('a', 'Work', 4).points)"
+    assert subprocess.check_output([sys.executable, "-c", program], text=True) == "4\n"
