@@ -69,10 +69,9 @@ def _pass_on_warnings(source: Bloc, name: str, problems: Problems) -> None:
     if source.links.earlier is not None:
         warnings = [warning for warning in warnings if warning.code != SOURCE_HAS_WARNINGS]
     if warnings:
-        codes = ", ".join(sorted({warning.code for warning in warnings}))
         first = Text.each(warnings[0].message)
         path = ("sources", name)
-        problems.add(SOURCE_HAS_WARNINGS, path, key=True, source=name, codes=codes, first=first)
+        problems.add(SOURCE_HAS_WARNINGS, path, key=True, source=name, first=first)
 
 
 @frozen
