@@ -270,7 +270,7 @@ YEARS = {
     "268ae67f": STORED_BY_0_22,
     "94dae621": STORED_BY_0_23,
 }
-# 0.25.0 refuses these years, or the way in which their release read them. So it takes one more correction.
+# 0.25.0 refuses or corrects these years, or the way in which their release read them. So it takes one more correction.
 REFUSED_LATER = {
     "yellow-cell-exchanged": "contradictions-are-refused",  # stated points stand under a moved number
     "targets-exchanged": "contradictions-are-refused",
@@ -279,6 +279,7 @@ REFUSED_LATER = {
     "veto-under-a-months-points": "later-entries-count",  # agreed points beside an exemption, at one stage
     "blank-under-a-months-points": "later-entries-count",
     "veto-under-the-years-points": "later-entries-count",
+    "bonus-beside-a-figure": "later-entries-count",  # its points passed a cap
 }
 # The titles that the headings get after the form was filled.
 NEW_HEADINGS = {

@@ -41,7 +41,7 @@ def from_workbook(case, registry=None):
 
 def from_pickle(case, registry=None):
     """Open the pickle in the release that wrote it, and through `unpickle` in a later one."""
-    if not find_spec("covenant_rules._office.cli.unpickle"):
+    if not find_spec("covenant_rules._office"):
         return pickle.loads((case / PICKLE).read_bytes())
     from covenant_rules._office.cli import run
 

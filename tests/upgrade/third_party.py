@@ -12,8 +12,14 @@ from tests.upgrade import corrected_years, province, releases, routes
 from tests.upgrade.ready_years import profile_settings, years_of_profiles
 
 import covenant_rules as cr
-from covenant_rules._testing import kit
-from covenant_rules._testing.subject import subject
+
+try:
+    from covenant_rules._testing import kit
+    from covenant_rules._testing.subject import subject
+except ImportError:  # up to 0.24.0
+    from covenant_rules.testing.subject import subject
+
+    from covenant_rules.testing import kit
 
 SECTOR = province.sector.id
 MODULE = "covenant_rules_province"
