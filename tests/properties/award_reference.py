@@ -370,7 +370,10 @@ class Meeting:
         """Return a candidate's place in the order of a quota; higher is better."""
         quota = rule["quota"]
         unit = self.unit_of[who]
-        match quota["order"]:
+        lists = (self.facts.get(kind, {}).get(rule["id"]) for kind in ("proposed", "registered"))
+        listed = next(filter(None, lists), None)
+        order = "rank" if quota["order"] == "listed" and not listed else quota["order"]
+        match order:
             case "points":
                 return self.units[unit].numbers["points", ""]
             case "rank":
@@ -380,17 +383,7 @@ class Meeting:
                 return self.facts["ballots"][quota["ballot"]]["votes"].get(who, 0)
             case "votes":
                 return int(who in self.facts["ballots"].get(quota["ballot"], {}).get("stated", ()))
-        listed = (
-            self.facts.get("proposed", {}).get(rule["id"])
-            or self.facts["registered"].get(rule["id"])
-            or self.standings()
-        )
         return -listed.index(who) if who in listed else LAST
-
-    def standings(self):
-        return sorted(
-            self.units, key=lambda name: (self.units[name].bloc, rank_of(name, self.units, self.method) or -LAST)
-        )
 
     def groups_of(self, who, quota):
         """Return the groups of *who* that have a quota; a person without any is in those of the unit."""
@@ -446,7 +439,13 @@ class Meeting:
         if is_of_classes and rule["id"] in self.class_ids:
             holders = self.classes_without_quotas(rule["id"], outcome)
             sizes = range(len(candidates) + 1)
-            return max(n for n in sizes if n <= allowed(self.after_cut(holders, rule, candidates, n)))
+            most = max(n for n in sizes if n <= allowed(self.after_cut(holders, rule, candidates, n)))
+            # A unit that moves down counts only if it gets the class below.
+            for places in range(most, 0, -1):
+                final = self.classes_with_places(rule, places)
+                if min(places, len(final[rule["id"]].intersection(pool))) <= allowed(final):
+                    return places
+            return 0
         return allowed(outcome.holders)
 
     def base(self, quota, pool, candidates, holders):
@@ -608,6 +607,20 @@ class Meeting:
         if is_open:
             self.waiting.add(self.deciding)
         return holders
+
+    def classes_with_places(self, rule, places):
+        """Return the holders of each class in the end, if the class *rule* had so many *places* in each pool."""
+        quota = {key: value for key, value in quota_of(rule).items() if key not in ("percent", "share", "at_least")}
+        fixed = rule | {"quota": quota | {"at_most": places}}
+        classes = [fixed if other["id"] == rule["id"] else other for other in self.policy["classes"]]
+        exceptions = [raised for raised in self.facts.get("exceptions", ()) if raised["quota"] != rule["id"]]
+        policy = self.policy | {"classes": classes, "facts": self.facts | {"exceptions": exceptions}}
+        meeting = Meeting(policy, self.units, self.method, self.year)
+        one, *others = meeting.decide(self.answer, last=self.class_ids[-1])
+        sizes = [[len(outcome.holders[name]) for name in self.class_ids] for outcome in (one, *others)]
+        if meeting.waiting or sizes.count(sizes[0]) < len(sizes):
+            self.waiting.add(self.deciding)
+        return one.holders
 
     def after_cut(self, holders, rule, candidates, kept):
         below = self.class_below(rule)

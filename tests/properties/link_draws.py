@@ -62,13 +62,25 @@ def draw_linking_year(tape):
     policy["facts"] |= {"groups": {}, "earlier": []}
     # The manual does not say whose earlier awards a unit has that stands for several.
     if number == 2025 and "body" not in match:
-        links |= drawing.optional(once_in=2, earlier=[["s"]])
+        earlier = drawing.optional(once_in=2, earlier=[["s"]])
+        if not has_merger:  # or `match` would have to say whether awards are inherited
+            links |= earlier
+    state_unclear_vetoes(links, is_same_year=number == 2026)
 
     covenant = draw_covenant(drawing, 2026, has_periods) | {"when_missing": tape.of(("zero", "not_classified"))}
     year = BlocYear(covenant, {"covenant": "c", "units": units}, policy, [], [], core(), links=links, sources=sources)
     keys = [id_at_period("y", period) for period in periods_of(year)]
     rows = [report_row(unit["unit"], key, "1") | {"stage": "final"} for unit in units for key in keys]
     return evolve(year, rows=rows)
+
+
+def state_unclear_vetoes(links, *, is_same_year):
+    """Write `vetoes: false` for each source whose use leaves open whether its vetoes count."""
+    gives_places = links["figures"]["x"]["take"] == "rank"
+    gives_places |= links["groups"]["chosen"]["take"] in ("rank", "points", "percent")
+    for name, keys in links["sources"].items():
+        if name not in links.get("units", ()) and gives_places != is_same_year:
+            keys.setdefault("vetoes", False)
 
 
 def draw_units(drawing):

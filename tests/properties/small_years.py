@@ -27,7 +27,7 @@ HIGHEST = {"result": 4, "meetings": 2, "files": 3, "late": 2, "scandals": 1}
 STANDARDS = {"1": 6, "1.1": 4, "1.2": 2, "2": 4, "2.1": 4}
 LEVELS = {"contents": ("1", "2"), "criteria": ("1.1", "1.2", "2.1")}
 BONUS_CAP = 2
-MONTHS_FROM = {"2026-01-01": 12, "2026-07-01": 6, "2026-09-16": Fraction(7, 2)}
+MONTHS_FROM = {"2026-01-01": 12, "2026-07-01": 6, "2026-09-16": 3 + Fraction(16, 31)}
 TIE_BREAKERS = ("bonus", "penalty", {"points": "1"}, {"highest": "files"}, {"lowest": "meetings"})
 
 SLOT = {"unfilled": "pending", "with": {"below": "proportion", "each": 1}}
