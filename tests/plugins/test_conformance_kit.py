@@ -145,7 +145,7 @@ def test_expected_failures_are_counted_apart(environment):
     """What is expected to fail and does is no failure; what is expected and passes is one."""
     environment.install("wrong_way", FAULTY / "wrong_way.py")
     program = textwrap.dedent(f"""
-        from covenant_rules.testing import kit
+        from covenant_rules._testing import kit
         from covenant_rules._testing.subject import subject
         kit.commit(subject("wrong_way"))
         for expected in ({{"{WRONG_WAY}": "so printed"}}, {{"K02 wrong_way.share": "so printed"}}):

@@ -11,6 +11,7 @@ from tests.properties.own_targets import CLEARANCE, MET, RATE, REVENUE, SCALED, 
 
 import covenant_rules as cr
 from covenant_rules._engine.compiled.bloc import shared_covenant
+from covenant_rules._engine.compiled.own_lines import own_items
 
 
 def at_line(problems, line):
@@ -107,7 +108,6 @@ def test_one_formula_serves_however_the_targets_were_written(filling):
 
 def test_scoring_makes_the_own_lines_of_no_further_unit(monkeypatch):
     made = []
-    own_items = cr.compiled.bloc.own_items
     monkeypatch.setattr(
         "covenant_rules._engine.compiled.bloc.own_items", lambda *args: made.append(args[1]) or own_items(*args)
     )

@@ -32,7 +32,8 @@ def drawn_flaw(seed):
     flaws = [
         [bands(dict(zip([f"<= {a}", f"{a} <.. {b}", f"{b} <.. {c}", f"> {c}"], points, strict=True)))],
         [bands(dict(zip([f"< {a}", f"{a} ..< {b}", f"{b} ..< {c}", f">= {c}"], points, strict=True)))],
-        [bands({f">= {c}": 10, f"{a} .. {b}": 8, "otherwise": 0})],
+        # A figure in a gap of at most 1 would be refused.
+        [bands({f">= {c + 1:.2f}": 10, f"{a} .. {b}": 8, "otherwise": 0})],
         [m.Line(award="core.percentage", from_={"value": "x"}), fine],
         [m.Line(award="core.towards_target", with_=target, from_={"actual": "x"}), fine],
         [

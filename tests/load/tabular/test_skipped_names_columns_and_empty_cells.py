@@ -57,7 +57,9 @@ def test_a_name_like_a_header_is_a_unit(name, is_registered):
 @pytest.mark.parametrize("name", LIKE_HEADERS)
 def test_a_name_in_capitals_is_named_where_it_is_not_scored(name):
     names = [name.upper(), "AN BÌNH", "TÂN HÒA"]
-    if name in ("Tân Trụ", "Trừ Văn Thố"):  # they may head a column of penalties
+    if name == "Tân Trụ":  # its accent tells it from “trừ”
+        assert totals(points(names)) == [97, 90, 83]
+    elif name == "Trừ Văn Thố":  # it may head a column of penalties
         with pytest.raises(cr.SpecError, match=f"(?s)E953.*{name.upper()}.*register"):
             points(names)
     else:

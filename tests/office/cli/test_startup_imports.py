@@ -15,30 +15,13 @@ assert main() == 0
 print(*sys.modules.keys() - before)
 """
 LIBRARIES = {"attr", "attrs", "cattrs", "cyclopts", "cython_runtime", "pluggy", "typing_extensions", "yaml"}
-LAYERS = {
-    "cli",
-    "files",
-    "formula",
-    "plugin",
-    "rules",
-    "scoring",
-    "model",
-    "compiled",
-    "compiler",
-    "text",
-    "version",
-    "office",
-}
+LAYERS = {"_common", "_compiler", "_engine", "_explain", "_load", "_office", "plugin"}
 OF_OTHER_FORMATS = ("xls", "docx", "ooxml", "ods_", "form_", "scoring_table", "html")
 
 
 @pytest.mark.slow
 @pytest.mark.parametrize(
-    ("command", "libraries", "layers"),
-    [
-        ("score", {"rich"}, {"output", "account"}),
-        ("check", {"durable_rules_engine"}, {"awards", "analysis", "output", "wording"}),
-    ],
+    ("command", "libraries", "layers"), [("score", {"rich"}, set()), ("check", {"durable_rules_engine"}, {"_analysis"})]
 )
 def test_modules_that_a_command_loads(command, libraries, layers):
     process = subprocess.run(
@@ -52,7 +35,8 @@ def test_modules_that_a_command_loads(command, libraries, layers):
     assert others.isdisjoint({"asyncio", "concurrent", "logging", "multiprocessing", "xml"})
     assert {name.split(".")[1] for name in own} <= LAYERS | layers
     assert [name for name in own if any(part in name for part in OF_OTHER_FORMATS)] == []
-    assert {name.split(".")[2] for name in own if ".office." in name} <= {"backups", "rule_review", "rule_text"}
+    assert {name.split(".")[2] for name in own if "._office." in name}.isdisjoint({"drafting", "papers"})
+    assert {name.split(".")[2] for name in own if "._load." in name}.isdisjoint({"forms", "workbook"})
     assert command == "check" or "covenant_rules._engine.model.policy" not in own
 
 

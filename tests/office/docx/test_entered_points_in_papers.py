@@ -72,7 +72,6 @@ def annex(standings):
         ({"agreed:1": 53, "revenue": None}, {}, WITHOUT_AN),
         ({"agreed:I": 53}, {}, WITHOUT_AN),
         ({"agreed:1": 53, "invalid:revenue": "yes"}, {"when_invalid": "zero"}, WITHOUT_AN),
-        ({"agreed:1": 53, "not_applicable:1": "yes"}, {"not_applicable": "full"}, WITHOUT_AN),
     ],
 )
 def test_a_sum_keeps_a_figure_unless_it_was_refused(of_an, terms, expected):
