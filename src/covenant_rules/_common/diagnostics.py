@@ -445,10 +445,8 @@ _PACKAGES_OF_EXTRAS = {
     "spark": "numpy polars pyarrow pandas pyspark",
     "testing": f"{_OFFICE} numpy polars pyarrow z3-solver hypothesis jsonschema pytest",
 }
-_PACKAGES_OF_MODULES = {
-    "docx": "python-docx",
-    "z3": "z3-solver",
-}  # the others are named as their modules
+# The other packages are named as their modules.
+_PACKAGES_OF_MODULES = {"docx": "python-docx", "z3": "z3-solver"}
 
 
 def install_extra_advice(extra: str) -> Text:

@@ -353,9 +353,8 @@ class ClauseWords:
         Most keys depend on the effect: a scoring line "earns", a bonus "adds" and a penalty "deducts".
         The verbs are kept apart because caps and tie-breakers count only bonuses and penalties.
         """
-        if (
-            each.is_subtracted
-        ):  # "2 points less for each case", "each 1 case above 3 takes 2 points off"
+        # "2 points less for each case", "each 1 case above 3 takes 2 points off"
+        if each.is_subtracted:
             return "less" if each.threshold is None else "step_less"
         if each.base_points != ZERO:  # "6 points. Each full 10 above 100 earns 2 points more"
             return f"more_{self.effect}"
