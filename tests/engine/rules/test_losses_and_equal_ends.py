@@ -87,3 +87,11 @@ def test_the_formula_shows_which_way_is_better(rule, settings, direction):
     """Floors, the words for a target and the checks for fractions all ask this."""
     (line,) = cr.load(firms(rule, settings)).covenant.lines
     assert {target.direction for target in targets_of(line)} == {direction}
+
+
+def test_a_target_that_a_unit_may_register_as_a_loss_is_still_one_to_reach():
+    covenant = firms("core.achievement", {"target": "registered"})
+    units = [m.Registration("a", "An", targets={"c": {"target": -50}})]
+    standings = cr.score(cr.load(covenant, registrations=units, reports=[{"unit": "a", "profit": -60}]))
+
+    assert "short of the target of −50 by 10" in standings["a"].ledger.text("en")

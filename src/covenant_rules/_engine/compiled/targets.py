@@ -29,7 +29,7 @@ from covenant_rules._engine.formula.tree import (
     arrange,
     symbols,
 )
-from covenant_rules._engine.rules.rule import Rule
+from covenant_rules._engine.rules.rule import Better, Rule
 
 TARGET_NAMES = ("target", "goal", "plan", "ceiling")
 DIVISION_OPS = (Op.DIVIDE, Op.RATIO)
@@ -149,7 +149,11 @@ class Target:
         limits = range_of(figure)
         symbol = Symbol("#result", ANY.within(limits.low, limits.high))
         formula = tree.rewrite(self.line.formula, lambda node: symbol if node == figure else node)
-        return sign * (direction(formula, symbol.name).value or 0)
+        if of_line := direction(formula, symbol.name).value:
+            return sign * of_line
+        # A target that may be a planned loss hides it, but the rule declares that more of its one figure is better.
+        is_only_figure = self.source is not None and len(self.line.sources) == 1
+        return 1 if sign > 0 and is_only_figure and self.line.rule.better is Better.HIGHER else 0
 
     @property
     def is_strict(self) -> bool:
