@@ -3,6 +3,7 @@
 The expected results are model-calculated from the inputs. Each year is also tried as a workbook.
 """
 
+import openpyxl
 import pytest
 from tests.support.refusals import opened
 
@@ -183,7 +184,7 @@ def load_as_workbook(parts, folder):
             (folder / f"{name}.yaml").write_text(m.to_yaml(values), "utf-8")
     workbook = folder / "book" / "covenant.xlsx"
     workbook.parent.mkdir()
-    sheet_command(folder, out=workbook)
+    sheet_command(folder, out=workbook, lang="vi")
     return cr.load(workbook.parent, reports=parts["reports"])
 
 
@@ -214,6 +215,37 @@ def test_each_way_out_works_in_a_workbook(name, tmp_path):
         result_of(load_as_workbook(refused, tmp_path / "refused"))
     for number, (parts, expected) in enumerate(ways):
         assert result_of(load_as_workbook(parts, tmp_path / str(number))) == expected
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("language", ["vi", "en"])
+@pytest.mark.parametrize(
+    ("name", "typed", "other_cells", "expected"),
+    [
+        (
+            "E209 ballot",
+            {"vi": "hạn mức: {cuộc bỏ phiếu: vote}", "en": "quota: {ballot: vote}"},
+            {"J3": "votes"},
+            ["b"],
+        ),
+        ("E319 quota", {"vi": "hạn mức: {tỷ lệ: 1/200}", "en": "quota: {share: 1/200}"}, {"G3": None}, ["a"]),
+    ],
+)
+def test_what_a_help_quotes_for_a_quota_can_be_typed_under_other(
+    name, typed, other_cells, expected, language, tmp_path
+):
+    refused = CASES[name]()[0]
+    with pytest.raises(cr.SpecError) as caught:
+        result_of(load_as_workbook(refused, tmp_path / "year"))
+    assert f"`{typed[language]}`" in caught.value.diagnostics[0].help(language)
+
+    path = tmp_path / "year/book/covenant.xlsx"
+    workbook = openpyxl.load_workbook(path)
+    for cell, value in (other_cells | {"N3": typed[language]}).items():
+        workbook["Xếp loại, khen thưởng"][cell] = value
+    workbook.save(path)
+
+    assert result_of(cr.load(path.parent, reports=refused["reports"])) == expected
 
 
 def test_a_ceiling_below_one_per_cent_and_a_threshold_as_penalty_are_scored():
