@@ -149,7 +149,8 @@ class Target:
         limits = range_of(figure)
         symbol = Symbol("#result", ANY.within(limits.low, limits.high))
         formula = tree.rewrite(self.line.formula, lambda node: symbol if node == figure else node)
-        if of_line := direction(formula, symbol.name).value:
+        of_line: int | None = direction(formula, symbol.name).value
+        if of_line:
             return sign * of_line
         # A target that may be a planned loss hides it, but the rule declares that more of its one figure is better.
         is_only_figure = self.source is not None and len(self.line.sources) == 1
