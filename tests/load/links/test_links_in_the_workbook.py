@@ -39,6 +39,12 @@ def typed(tmp_path, *rows):
     return file
 
 
+@pytest.mark.parametrize("stages", ["self, final", "[self, final]", "Tự chấm, final", "Tự chấm; final"])
+def test_a_link_serves_each_stage_of_a_typed_list(stages, tmp_path):
+    file = typed(tmp_path, SOURCE, FIGURE | {"stages": stages})
+    assert cr.score(cr.load(file.parent))["a"].total == 90
+
+
 def test_rows_in_words(tmp_path):
     match = {"kind": "Ghép đơn vị", "from": "Năm trước", "name": "c", "of": "a, b"}
     group = {

@@ -15,6 +15,7 @@ from attrs import frozen
 
 from covenant_rules._common.diagnostics import Span, SpecError, diagnostic
 from covenant_rules._common.language import Language, Text, word
+from covenant_rules._common.stages import usual_stage
 from covenant_rules._compiler.structuring import IDENTIFIER
 from covenant_rules._engine.model.converters import to_names
 from covenant_rules._load.tabular.grid import Box
@@ -159,15 +160,20 @@ def _read_cell(key: str, box: Box, number_text: Callable[[Box], str]) -> Any:
 
 
 def _read_names(text: str) -> list[str]:
-    """Return the names in a cell; a comma separates only ids, since titles have commas.
+    """Return the names in a cell; a comma separates only ids and usual stages, since titles have commas.
 
     >>> _read_names("a, b; Culture, sport and tourism")
     ['a', 'b', 'Culture, sport and tourism']
+    >>> _read_names("[Tự chấm, final]")
+    ['Tự chấm', 'final']
     """
+    if text.startswith("[") and text.endswith("]"):  # as the manual writes a list
+        text = text[1:-1]
     names = []
     for line in filter(None, map(str.strip, re.split("[;\n]", text))):
         fragments = [fragment.strip() for fragment in line.split(",")]
-        names += fragments if all(map(IDENTIFIER.fullmatch, fragments)) else [line]
+        is_list = all(IDENTIFIER.fullmatch(each) or usual_stage(each) for each in fragments)
+        names += fragments if is_list else [line]
     return names
 
 
