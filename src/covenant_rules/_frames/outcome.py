@@ -165,15 +165,17 @@ class Outcome:
             rows = rows.with_columns(pl.col(STATUS).fill_null("refused"))
         return rows.select(*((UNIT, BLOC) if self.has_blocs else (UNIT,)), *self.layout.written)
 
-    def _stray_counts(self) -> pl.Series:
+    def _stray_counts(self) -> pl.Expr:
         """Return for each row how many refused, competing units may be in its bloc without being listed there."""
         is_refused = pl.col(STATUS).is_null()
         refused = self.rows.filter(is_refused).select(UNIT, BLOC, BLOC_NUMBER, RANKED).collect()
-        blocs = self.rows.select(pl.col(BLOC).cast(pl.String).fill_null("")).collect().to_series()
+        without_bloc = pl.lit(_count_without_bloc(refused))
         claims = _claims_on_other_blocs(self.bad, refused.filter(RANKED))
-        by_name = {name: claims[name_key(name)] for name in blocs.unique()} if claims else {}
-        counts = blocs.replace_strict(by_name, default=0, return_dtype=pl.Int64)
-        return counts + _count_without_bloc(refused)
+        if not claims:
+            return without_bloc
+        blocs = self.rows.select(pl.col(BLOC).cast(pl.String).fill_null("")).collect().to_series()
+        by_name = {name: claims[name_key(name)] for name in blocs.unique()}
+        return without_bloc + pl.lit(blocs.replace_strict(by_name, return_dtype=pl.Int64))
 
 
 def _count_without_bloc(refused: pl.DataFrame) -> int:

@@ -52,7 +52,7 @@ def ranks(table: pl.DataFrame, ranking: Ranking) -> pl.DataFrame:
         return pl.concat(ranked, rechunk=True)
 
 
-def beside_strays(places: pl.DataFrame, counts: pl.Series) -> pl.DataFrame:
+def beside_strays(places: pl.DataFrame, counts: pl.Expr) -> pl.DataFrame:
     """Return the *places* of `ranks`, without a rank where *counts* further refused units may be in the row's bloc."""
     rank, _, worst = RANKS
     counts = counts.cast(places[worst].dtype)
