@@ -314,7 +314,8 @@ def warned(folder, cells):
     text = UNITS.replace("{unit: a, title: {vi: A, en: A}}", ", ".join(units))
     (folder / "registrations.yaml").write_text(text, encoding="utf-8")
     written(folder, [("unit", "stage", "measure", "value"), *cells], "csv")
-    return [(one.code, one.span.text) for one in cr.check(folder, registry=CORE) if one.code < "W6"]
+    problems = cr.check(folder, registry=CORE)
+    return [(problem.code, problem.span.text) for problem in problems if problem.code < "W6"]
 
 
 @pytest.mark.parametrize(
