@@ -37,6 +37,7 @@ RELEASES = {
     "268ae67f": 21,
     "94dae621": 22,
     "8d142081": 23,
+    "2f993309": 24,
 }
 LAST = list(RELEASES)[-1]
 PACKAGED = ("pyproject.toml", "src", "plugins", "server")
