@@ -13,7 +13,7 @@ from tests.support.years import year_of
 
 import covenant_rules as cr
 from covenant_rules._common.semantics import undoing
-from covenant_rules._engine.scoring import compiled, whole
+from covenant_rules._engine.scoring import compiled, period_builder, whole
 from covenant_rules._load import report_files as readers
 from covenant_rules._load.compiled_definition import RECENT_DEFINITIONS
 from covenant_rules._load.tabular import bundlers
@@ -144,8 +144,8 @@ def test_signers_share_one_formula_and_keep_their_digests():
 @pytest.fixture
 def built():
     """Return what gives the ids of the criteria that were built so far."""
-    build = whole._Builder.build_criterion
-    with patch.object(whole._Builder, "build_criterion", autospec=True, side_effect=build) as spy:
+    build = period_builder.PeriodBuilder.build_criterion
+    with patch.object(period_builder.PeriodBuilder, "build_criterion", autospec=True, side_effect=build) as spy:
         yield lambda: [call.args[1].id for call in spy.call_args_list]
 
 

@@ -29,7 +29,7 @@ from covenant_rules._engine.formula.tree import Node, symbols
 from covenant_rules._engine.model.caps import CAPS
 from covenant_rules._engine.scoring.compiled import compile_covenant
 from covenant_rules._engine.scoring.evidence import UnitEvidence, evidence_of
-from covenant_rules._engine.scoring.whole import OVERALL, Step
+from covenant_rules._engine.scoring.steps import OVERALL, Step
 from covenant_rules._explain.advice.rescoring import POINTS_ROOT, SharedFormulas, UnitValues
 from covenant_rules._explain.advice.search import FigureSearch, Holds
 from covenant_rules._load.reports.outliers import find_outliers

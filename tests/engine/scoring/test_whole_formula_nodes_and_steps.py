@@ -23,7 +23,8 @@ from covenant_rules._engine.model.terms import (
     Stage,
     Unknown,
 )
-from covenant_rules._engine.scoring.whole import OVERALL, Step, build_whole_formula, open_symbols, step_symbols
+from covenant_rules._engine.scoring.steps import OVERALL, Step
+from covenant_rules._engine.scoring.whole import build_whole_formula, open_symbols, step_symbols
 
 TEXT = Text.same("x")
 AWARD, BONUS, PENALTY, VETO = Effect

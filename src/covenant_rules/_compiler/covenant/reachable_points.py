@@ -36,7 +36,8 @@ from covenant_rules._engine.formula.tree import ONE, Node, symbols
 from covenant_rules._engine.model.caps import CAPS, Parts
 from covenant_rules._engine.model.terms import Stage
 from covenant_rules._engine.scoring.combining import combine_lines
-from covenant_rules._engine.scoring.whole import OVERALL, Whole, build_whole_formula
+from covenant_rules._engine.scoring.steps import OVERALL
+from covenant_rules._engine.scoring.whole import Whole, build_whole_formula
 
 if TYPE_CHECKING:
     from covenant_rules._compiler.documents.problems import PathKey, Places, Problems

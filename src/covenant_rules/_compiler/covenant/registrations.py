@@ -46,7 +46,7 @@ from covenant_rules._engine.formula.tree import Symbol, symbols
 from covenant_rules._engine.model import covenant as shapes
 from covenant_rules._engine.model.values import Plain, Scalar
 from covenant_rules._engine.rules.definitions import PROFILE
-from covenant_rules._engine.scoring.whole import award_of
+from covenant_rules._engine.scoring.line_builder import award_of
 
 if TYPE_CHECKING:
     from covenant_rules._compiler.covenant.scope import LineScope

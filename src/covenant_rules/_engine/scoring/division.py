@@ -31,6 +31,7 @@ from covenant_rules._engine.formula.open_ranges import OpenRanges
 from covenant_rules._engine.formula.quantity import STATED_POINTS
 from covenant_rules._engine.formula.tree import Apply, Calculation, Constant, Node, Op, Symbol
 from covenant_rules._engine.model.caps import Limits
+from covenant_rules._engine.scoring.as_loaded import as_when_loaded
 from covenant_rules._engine.scoring.entered_points import (
     Amounts,
     Ranges,
@@ -40,7 +41,7 @@ from covenant_rules._engine.scoring.entered_points import (
     nearest,
 )
 from covenant_rules._engine.scoring.participation import criteria_under, has_row_for
-from covenant_rules._engine.scoring.whole import as_when_loaded, earned_amounts
+from covenant_rules._engine.scoring.period_builder import earned_amounts
 
 # A unit's value or range for each of a division's `inputs`.
 Figures = tuple[Interval, ...]

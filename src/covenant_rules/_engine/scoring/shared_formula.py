@@ -13,10 +13,11 @@ from covenant_rules._common.memo import once_per_value
 from covenant_rules._common.semantics import is_replay
 from covenant_rules._engine.compiled.covenant import Covenant
 from covenant_rules._engine.compiled.switches import ANY_PERIOD, id_at_period
+from covenant_rules._engine.scoring.as_loaded import as_when_loaded
 from covenant_rules._engine.scoring.band_gaps import unproved_lookups
 from covenant_rules._engine.scoring.compiled import Compiled, compile_covenant
 from covenant_rules._engine.scoring.participation import Participation
-from covenant_rules._engine.scoring.whole import Step, as_when_loaded
+from covenant_rules._engine.scoring.steps import Step
 
 
 @once_per_value

@@ -17,8 +17,9 @@ from covenant_rules._engine.formula.ranges import EVERY
 from covenant_rules._engine.model.terms import Unknown
 from covenant_rules._engine.scoring.evaluation import Formulas
 from covenant_rules._engine.scoring.evidence import UnitEvidence
+from covenant_rules._engine.scoring.line_builder import ANY_SILENT
 from covenant_rules._engine.scoring.participation import criteria_under
-from covenant_rules._engine.scoring.whole import ANY_SILENT, build_whole_formula
+from covenant_rules._engine.scoring.whole import build_whole_formula
 
 # Says whether a line is taken to give nothing in a period, for lack of a figure.
 Assumption = Callable[[UnitEvidence, Line, str | None], bool]

@@ -57,10 +57,12 @@ from covenant_rules._engine.scoring.evidence import (
     known_values,
 )
 from covenant_rules._engine.scoring.lifted_exemptions import lifted_exemptions
+from covenant_rules._engine.scoring.line_builder import ANY_SILENT
 from covenant_rules._engine.scoring.scorecard import Scorecard
 from covenant_rules._engine.scoring.shared_formula import own_steps, shared_rows
+from covenant_rules._engine.scoring.steps import OVERALL, Step
 from covenant_rules._engine.scoring.subtotals import subtotals
-from covenant_rules._engine.scoring.whole import ANY_SILENT, OVERALL, Step, build_whole_formula
+from covenant_rules._engine.scoring.whole import build_whole_formula
 from covenant_rules._explain.account import render
 from covenant_rules._explain.account.entered import entered_text
 

@@ -16,7 +16,7 @@ from covenant_rules._engine.scoring.compiled import compile_covenant
 from covenant_rules._engine.scoring.evaluation import Formulas
 from covenant_rules._engine.scoring.evidence import UnitEvidence
 from covenant_rules._engine.scoring.shared_formula import shared_rows
-from covenant_rules._engine.scoring.whole import OVERALL
+from covenant_rules._engine.scoring.steps import OVERALL
 from covenant_rules._explain.account.means import mean_over_periods
 from covenant_rules._explain.account.period_lists import grouped_by_text
 

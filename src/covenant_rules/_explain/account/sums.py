@@ -26,7 +26,7 @@ from covenant_rules._engine.scoring.emptied_contents import may_lower_floor
 from covenant_rules._engine.scoring.evaluation import Formulas
 from covenant_rules._engine.scoring.evidence import UnitEvidence
 from covenant_rules._engine.scoring.shared_formula import own_steps, shared_rows
-from covenant_rules._engine.scoring.whole import OVERALL, Step
+from covenant_rules._engine.scoring.steps import OVERALL, Step
 
 if TYPE_CHECKING:
     from covenant_rules._engine.scoring.scorecard import Scorecard

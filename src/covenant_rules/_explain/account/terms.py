@@ -21,7 +21,7 @@ from covenant_rules._engine.compiled.covenant import (
 )
 from covenant_rules._engine.compiled.titles import line_title
 from covenant_rules._engine.scoring.evidence import UnitEvidence
-from covenant_rules._engine.scoring.whole import item_formula
+from covenant_rules._engine.scoring.period_builder import item_formula
 from covenant_rules._explain.account.outcomes import value_at
 from covenant_rules._explain.rules.arithmetic import listed
 from covenant_rules._explain.rules.figure_names import FigureNames

@@ -23,9 +23,9 @@ from covenant_rules._common.memo import once_per_value
 from covenant_rules._common.semantics import is_replay
 from covenant_rules._engine.compiled.covenant import Covenant, own_measures
 from covenant_rules._engine.compiled.switches import ANY_PERIOD, id_at_period
+from covenant_rules._engine.scoring.as_loaded import as_when_loaded
 from covenant_rules._engine.scoring.band_gaps import unproved_lookups
 from covenant_rules._engine.scoring.participation import criteria_under
-from covenant_rules._engine.scoring.whole import as_when_loaded
 from covenant_rules._frames.exact.arrays import Ints, Mask
 from covenant_rules._frames.exact.plan import WORTH_A_PROGRAM
 from covenant_rules._frames.reading.situations import Situation

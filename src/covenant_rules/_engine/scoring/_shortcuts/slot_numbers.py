@@ -26,7 +26,8 @@ from covenant_rules._engine.model.terms import ALWAYS, Stage, Unknown
 from covenant_rules._engine.scoring.compiled import Totals, compile_covenant
 from covenant_rules._engine.scoring.evaluation import Formulas
 from covenant_rules._engine.scoring.evidence import UnitEvidence
-from covenant_rules._engine.scoring.whole import before_caps, slot_variables
+from covenant_rules._engine.scoring.line_builder import before_caps
+from covenant_rules._engine.scoring.unfilled_slots import slot_variables
 
 MANY_ALIKE = 8  # so many units with the same indicators are quicker with a formula of their own
 
