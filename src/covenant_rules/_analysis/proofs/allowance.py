@@ -5,7 +5,7 @@ The *scale* is the total that a covenant prints, such as 100. An amount of None 
 
 from __future__ import annotations
 
-from collections.abc import Iterable, Sequence
+from collections.abc import Iterable, Mapping, Sequence
 from fractions import Fraction
 
 from attrs import frozen
@@ -17,6 +17,7 @@ from covenant_rules._engine.compiled.covenant import (
     Effect,
     Group,
     Item,
+    averaging_of,
     lines_of,
 )
 from covenant_rules._engine.compiled.posts import sum_of_contents
@@ -51,7 +52,8 @@ def allowance_of(covenant: Covenant) -> Allowance:
     if covenant.limits.ceiling is not None:  # a ceiling on the total already covers every bonus
         return Allowance(without_bonus=None, in_all=covenant.limits.ceiling)
     standard = _standard_points(covenant)
-    excess = _parent_excess(covenant, [_content_excess(content) for content in covenant.contents])
+    of_contents = {content.id: _content_excess(content) for content in covenant.contents}
+    excess = _parent_excess(covenant, of_contents)
     scale = covenant.scale
     if scale is not None and scale > standard:  # such a scale includes the bonus
         return Allowance(without_bonus=None, in_all=scale)
@@ -79,7 +81,7 @@ def _standard_points(covenant: Covenant) -> Fraction:
 
 
 def _content_excess(content: Content) -> _Excess:
-    of_criteria = [_criterion_excess(criterion) for criterion in content.criteria]
+    of_criteria = {criterion.id: _criterion_excess(criterion) for criterion in content.criteria}
     return _under_ceiling(_parent_excess(content, of_criteria), content)
 
 
@@ -114,9 +116,15 @@ def _cap_of(item: Item) -> End:
     return item.at_most
 
 
-def _parent_excess(parent: Covenant | Content, children: Sequence[_Excess]) -> _Excess:
-    award = _together(parent.combine, [child.award for child in children])
-    bonus = _together(parent.combine, [child.bonus for child in children])
+def _parent_excess(parent: Covenant | Content, children: Mapping[str, _Excess]) -> _Excess:
+    """Return the excess of *parent*, from that of each of its *children* by their ids."""
+    in_full = averaging_of(parent).in_full
+    combined = [child for name, child in children.items() if name not in in_full]
+    added = [children[name] for name in in_full]
+    award = _together(parent.combine, [child.award for child in combined])
+    bonus = _together(parent.combine, [child.bonus for child in combined])
+    award = _sum([award, *(child.award for child in added)])
+    bonus = _sum([bonus, *(child.bonus for child in added)])
     return _Excess(award, _capped(bonus, parent.limits))
 
 

@@ -12,6 +12,7 @@ from covenant_rules._common.diagnostics import stops_reading
 from covenant_rules._common.frozen import FrozenDict
 from covenant_rules._common.language import word
 from covenant_rules._common.stages import corrected_stages, stage_key
+from covenant_rules._compiler.covenant.best_parts import check_best_parts
 from covenant_rules._compiler.covenant.figure_titles import (
     retitled_measures,
     titles_with_unused_scale,
@@ -142,6 +143,7 @@ def build_covenant(shape: shapes.Covenant, scope: LineScope) -> Covenant | None:
         if stage_key(stage) in corrected_stages(stage, covenant.corrects):
             problems.add(STAGE_CORRECTS_ITSELF, ("corrects", stage), stage=stage)
     if not stops_reading(problems.diagnostics):
+        check_best_parts(covenant, problems)
         covenant = with_full_means(covenant, problems)
     return with_standards_of_posts(covenant) if covenant.posts else covenant
 

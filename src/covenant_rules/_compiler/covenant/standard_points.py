@@ -186,22 +186,24 @@ def with_full_means(covenant: Covenant, problems: Problems) -> Covenant:
         covenant = evolve(covenant, contents=tuple(contents))
     if covenant.combine is not Combine.MEAN or not covenant.contents:
         return covenant
-    # Without a scale, the total is out of the points of the largest content. A scale may include the bonuses.
-    if covenant.scale is None:
-        largest = max((each.points for each in covenant.contents if each.weight), default=_NOTHING)
-        path, accepted = ("combine",), [largest]
-    else:
-        of_posts = _covenants_by_post(covenant)
-        bonuses = [bonus for own in of_posts for bonus in _possible_bonus_totals(own)]
-        path, accepted = ("scale",), [covenant.scale - bonus for bonus in (_NOTHING, *bonuses)]
+    path = ("combine",) if covenant.scale is None else ("scale",)
     return _with_full_mean(
         covenant,
         covenant.contents,
-        accepted,
+        _accepted_totals,
         lambda mean: list(map(_standard_of_total, _covenants_by_post(mean))),
         path,
         problems,
     )
+
+
+def _accepted_totals(covenant: Covenant) -> list[Fraction]:
+    """Return what the mean of the contents may come to: the points of the largest, or the scale less any bonuses."""
+    if covenant.scale is None:
+        return [max((each.points for each in covenant.contents if each.weight), default=_NOTHING)]
+    of_posts = _covenants_by_post(covenant)
+    bonuses = [bonus for own in of_posts for bonus in _possible_bonus_totals(own)]
+    return [covenant.scale - bonus for bonus in (_NOTHING, *bonuses)]
 
 
 def _content_with_full_mean(content: Content, covenant: Covenant, problems: Problems) -> Content:
@@ -212,7 +214,7 @@ def _content_with_full_mean(content: Content, covenant: Covenant, problems: Prob
     return _with_full_mean(
         content,
         content.criteria,
-        [content.points],
+        lambda mean: [mean.points],
         lambda mean: _standards_by_post(mean, covenant.posts),
         (*problems.places.nodes[content.id], "points"),
         problems,
@@ -222,7 +224,7 @@ def _content_with_full_mean(content: Content, covenant: Covenant, problems: Prob
 def _with_full_mean(
     parent: _Parent,
     children: Sequence[_Child],
-    accepted: Sequence[Fraction],
+    accepted: Callable[[_Parent], list[Fraction]],
     standards_by_post: Callable[[_Parent], list[Fraction]],
     path: PathKey,
     problems: Problems,
@@ -238,28 +240,41 @@ def _with_full_mean(
     by_post = standards_by_post(parent)
     has_unequal_posts = min(by_post) != max(by_post)
     reached = _standard(children, parent) if has_unequal_posts else by_post[0]
-    if reached in accepted:
+    if reached in accepted(parent):
         return parent
     unscored = frozenset(child.id for child in scored_among(children) if not child.points)
-    without_unscored = evolve(parent, averaging=Averaging(unscored))
-    if all(standard in accepted for standard in standards_by_post(without_unscored)):
+    in_full = _added_in_full(children, problems)
+    without_unscored = evolve(parent, averaging=Averaging(unscored, in_full))
+    if set(standards_by_post(without_unscored)) <= set(accepted(without_unscored)):
         return without_unscored
     if has_unequal_posts:  # no one number suits them all
         return parent
-    points = accepted[0]
+    points = accepted(parent)[0]
     scored: list[Content | Criterion] = [child for child in children if child.points]
     # Without weights, the standard points may be meant as weights. A bonus may be meant to be scaled, or not.
-    has_weights = _all_state_weights(scored, problems)
+    has_weights = all(_states_weight(part, problems) for part in scored)
     if points and scored and has_weights and not any(map(_has_bonus_or_penalty, scored)):
         factors = {part.id: points / part.points for part in scored if part.points != points}
-        return evolve(parent, averaging=Averaging(unscored, FrozenDict(factors)))
+        return evolve(parent, averaging=Averaging(unscored, in_full, FrozenDict(factors)))
     problems.add(MEAN_MISSES_POINTS, path, node=parent.id, mean=reached, points=points)
     return parent
 
 
-def _all_state_weights(parts: Sequence[Content | Criterion], problems: Problems) -> bool:
+def _states_weight(part: Content | Criterion, problems: Problems) -> bool:
     places = problems.places
-    return all((*places.nodes[part.id], "weight") in places.keys for part in parts)
+    return (*places.nodes[part.id], "weight") in places.keys
+
+
+def _added_in_full(children: Sequence[_Child], problems: Problems) -> frozenset[str]:
+    """Return the parts of 0 points that state no weight. Their bonus must not depend on the scale of the weights."""
+    if undone("bonus-beside-a-mean-counts") or not any(child.points for child in children):
+        return frozenset()
+    # A copy that is `like` another part may have its weight without stating it.
+    return frozenset(
+        child.id
+        for child in scored_among(children)
+        if not child.points and child.weight == 1 and not _states_weight(child, problems)
+    )
 
 
 def _has_bonus_or_penalty(node: Content | Criterion) -> bool:
@@ -300,9 +315,19 @@ def _bonus_of_contents(
     def of_content(content: Content) -> Fraction:
         if content.limits.bonus is not None:
             return content.limits.bonus
-        return _combined(content.criteria, content.combine, of_criterion)
+        return _bonus_in(content, content.criteria, of_criterion)
 
-    return _combined(covenant.contents, covenant.combine, of_content)
+    return _bonus_in(covenant, covenant.contents, of_content)
+
+
+def _bonus_in(
+    parent: Content | Covenant, children: Sequence[_Child], bonus: Callable[[_Child], Fraction]
+) -> Fraction:
+    """Return what each child's *bonus* comes to in *parent*."""
+    in_full = averaging_of(parent).in_full
+    combined = [child for child in children if child.id not in in_full]
+    added = [bonus(child) for child in children if child.id in in_full]
+    return _combined(combined, parent.combine, bonus) + sum(added)
 
 
 def _bonus_of_criterion(criterion: Criterion) -> Fraction:

@@ -358,10 +358,12 @@ class Averaging:
 
     Attributes:
         outside_divisor: the ids of parts without standard points, such as a row of bonuses.
+        in_full: those of them that state no weight, and so are added to the mean in full.
         factors: by id, what brings a part to the mean's own standard: 14 for a mark out of 5 in a mean of 70.
     """
 
     outside_divisor: frozenset[str] = frozenset()
+    in_full: frozenset[str] = frozenset()
     factors: Mapping[str, Fraction] = field(factory=FrozenDict, hash=False)
 
 

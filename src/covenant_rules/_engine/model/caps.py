@@ -1,9 +1,12 @@
 """The award, bonus, penalty and points of a criterion, content or covenant, with their caps and tie-breakers.
 
-All amounts here are formulas: points = award + bonus - penalty, where the *award* is what the scoring lines earn.
-A cap changes the points, and also the part that it cuts. Rounding breaks that equation, so rounded points keep their
-*sides* too: `with_bonus` is the points without the penalty, and `with_penalty` those without the bonus.
-Each cap has one function for the parts and one for the sides.
+All amounts here are formulas. A node passes four *scores* upward: its *points*, its two *sides* (the points without any
+penalty, and without any bonus), and its *award* (the points with neither). A floor, a ceiling, rounding or a mean does
+the same to each of the four. A cap on bonuses limits what bonuses add to the points, and one on penalties what
+penalties take. Each of these steps rises with all four scores, so no nesting of them turns a gain into a loss.
+
+The node's *bonus* and *penalty* are the amounts that a result shows and a tie-breaker compares. They can be more than
+what they changed: 2 points with a bonus of 1 and a penalty of 5 stop at a floor of 0, with or without that bonus.
 
 Arithmetic, accounts, checks and scenarios read `CAPS` and `TIE_BREAKERS`. src/README.md lists what else a new
 entry needs.
@@ -15,7 +18,7 @@ from collections.abc import Callable, Iterator, Mapping
 from fractions import Fraction
 from typing import NamedTuple
 
-from attrs import field, frozen
+from attrs import evolve, field, frozen
 
 from covenant_rules._common.frozen import FrozenDict
 from covenant_rules._engine.formula import tree
@@ -34,8 +37,8 @@ class Sides(NamedTuple):
 class Parts:
     """The formulas of a criterion, content or covenant: award, bonus, penalty, points, and whether it applies.
 
-    *points* is a formula of its own in which each cap occurs once, which keeps its range narrow. After rounding,
-    *rounded* keeps its sides, and a cap of a higher level starts from those.
+    *points* is a formula of its own in which each cap occurs once, which keeps its range narrow. The sides follow
+    from the award, bonus and penalty until rounding, a floor, a ceiling or `net` acts. Then they are *kept_sides*.
     """
 
     award: Node
@@ -43,7 +46,7 @@ class Parts:
     penalty: Node = ZERO
     points: Node = field()
     applies: Node = ONE
-    rounded: Sides | None = None
+    kept_sides: Sides | None = None
 
     @points.default
     def _sum(self) -> Node:
@@ -57,8 +60,8 @@ class Parts:
     @property
     def sides(self) -> Sides:
         """The points without the penalty, and without the bonus."""
-        if self.rounded is not None:
-            return self.rounded
+        if self.kept_sides is not None:
+            return self.kept_sides
         if self.penalty == ZERO:
             return Sides(self.points, self.award)
         if self.bonus == ZERO:
@@ -91,11 +94,15 @@ class Limits:
             if cap is not None:
                 yield name, cap
 
+    @property
+    def on_amounts(self) -> Limits:
+        """The caps that limit bonuses or penalties, without the floor and the ceiling."""
+        return evolve(self, floor=None, ceiling=None)
+
 
 NO_LIMITS = Limits()
 ANYTHING = Interval(None, None)
 GAIN, LOSS = Interval(Fraction(0), None), Interval(None, Fraction(0))
-Numbers = tuple[Node, Node, Node, Node]
 
 
 @frozen
@@ -103,128 +110,101 @@ class Cap:
     """One kind of cap, such as that on bonuses, with the way in which it changes the points.
 
     Attributes:
-        apply: the numbers of a node after the cap; what it takes comes off the part that caused it.
+        apply: the parts of a node after the cap.
         limited: the number that it limits.
         lowest: whether it is a least value, not a greatest.
         allowed: the values that a covenant may give it.
         promised: whether units read it as what they may earn, so that one out of reach misleads.
-        sides: the rounded sides of a node after the cap, where it changes them.
     """
 
-    apply: Callable[[Parts, Node], Numbers]
+    apply: Callable[[Parts, Node], Parts]
     limited: Callable[[Parts], Node]
     allowed: Interval = ANYTHING
     lowest: bool = False
     promised: bool = False
-    sides: Callable[[Parts, Node], Sides] | None = None
 
 
-def _bonus(parts: Parts, cap: Node) -> Numbers:
-    """Return award, bonus, penalty and points with the bonus limited to *cap*."""
+def _bonus(parts: Parts, cap: Node) -> Parts:
+    """Let the bonuses add at most *cap*."""
     award, bonus, penalty, points = parts.numbers
-    most = tree.subtract(tree.add(award, cap), penalty)
-    if parts.rounded is not None:  # start from the rounded points without the bonus
-        most = tree.add(parts.rounded.with_penalty, cap)
-    return award, tree.minimum(bonus, cap), penalty, tree.minimum(points, most)
+    sides = parts.kept_sides
+    if sides is None:
+        most = tree.subtract(tree.add(award, cap), penalty)
+    else:
+        most = tree.add(sides.with_penalty, cap)
+        sides = Sides(tree.minimum(sides.with_bonus, tree.add(award, cap)), sides.with_penalty)
+    points = tree.minimum(points, most)
+    return Parts(award, tree.minimum(bonus, cap), penalty, points, parts.applies, sides)
 
 
-def _bonus_sides(parts: Parts, cap: Node) -> Sides:
-    with_bonus, with_penalty = parts.sides
-    return Sides(tree.minimum(with_bonus, tree.add(parts.award, cap)), with_penalty)
-
-
-def _penalty(parts: Parts, cap: Node) -> Numbers:
-    """Return award, bonus, penalty and points with the penalty limited to *cap*."""
+def _penalty(parts: Parts, cap: Node) -> Parts:
+    """Let the penalties take at most *cap*."""
     award, bonus, penalty, points = parts.numbers
-    least = tree.subtract(tree.add(award, bonus), cap)
-    if parts.rounded is not None:  # start from the rounded points without the penalty
-        least = tree.subtract(parts.rounded.with_bonus, cap)
-    return award, bonus, tree.minimum(penalty, cap), tree.maximum(points, least)
-
-
-def _penalty_sides(parts: Parts, cap: Node) -> Sides:
-    with_bonus, with_penalty = parts.sides
-    return Sides(with_bonus, tree.maximum(with_penalty, tree.subtract(parts.award, cap)))
+    sides = parts.kept_sides
+    if sides is None:
+        least = tree.subtract(tree.add(award, bonus), cap)
+    else:
+        least = tree.subtract(sides.with_bonus, cap)
+        sides = Sides(sides.with_bonus, tree.maximum(sides.with_penalty, tree.subtract(award, cap)))
+    points = tree.maximum(points, least)
+    return Parts(award, bonus, tree.minimum(penalty, cap), points, parts.applies, sides)
 
 
 def _net(parts: Parts) -> Node:
     return tree.subtract(parts.bonus, parts.penalty)
 
 
-def _net_high(parts: Parts, cap: Node) -> Numbers:
-    """Limit bonus less penalty to *cap*, by reducing the bonus."""
+def _net_high(parts: Parts, cap: Node) -> Parts:
+    """Keep the points at most *cap* above the award. The excess comes off the bonus that is shown."""
     award, bonus, penalty, points = parts.numbers
-    bonus = tree.minimum(bonus, tree.add(penalty, cap))
-    return award, bonus, penalty, tree.minimum(points, tree.add(award, cap))
-
-
-def _net_high_sides(parts: Parts, cap: Node) -> Sides:
-    return _bonus_sides(parts, tree.add(parts.penalty, cap))
-
-
-def _net_low(parts: Parts, cap: Node) -> Numbers:
-    """Keep bonus less penalty from falling below *cap*, which is 0 or negative, by reducing the penalty."""
-    award, bonus, penalty, points = parts.numbers
-    penalty = tree.minimum(penalty, tree.subtract(bonus, cap))
-    return award, bonus, penalty, tree.maximum(points, tree.add(award, cap))
-
-
-def _net_low_sides(parts: Parts, cap: Node) -> Sides:
-    return _penalty_sides(parts, tree.subtract(parts.bonus, cap))
-
-
-def _ceiling(parts: Parts, cap: Node) -> Numbers:
-    """Lower the points to the ceiling *cap*: first reduce the bonus, then the points of the scoring lines."""
-    award, bonus, penalty, points = parts.numbers
-    most = tree.add(cap, penalty)
-    room = tree.maximum(tree.subtract(most, award), ZERO)
-    award, bonus = tree.minimum(award, most), tree.minimum(bonus, room)
-    return award, bonus, penalty, tree.minimum(points, cap)
-
-
-def _ceiling_sides(parts: Parts, cap: Node) -> Sides:
     with_bonus, with_penalty = parts.sides
-    most = tree.add(cap, parts.penalty)
-    return Sides(tree.minimum(with_bonus, most), tree.minimum(with_penalty, cap))
+    most = tree.add(award, cap)
+    bonus = tree.minimum(bonus, tree.add(penalty, cap))
+    sides = Sides(tree.minimum(with_bonus, most), with_penalty)
+    return Parts(award, bonus, penalty, tree.minimum(points, most), parts.applies, sides)
 
 
-def _floor(parts: Parts, cap: Node) -> Numbers:
-    """Raise the points to the floor *cap*: first reduce the penalty, then raise the points of the scoring lines."""
+def _net_low(parts: Parts, cap: Node) -> Parts:
+    """Keep the points from falling below the award plus *cap*, which is 0 or negative, and show less penalty."""
+    award, bonus, penalty, points = parts.numbers
+    with_bonus, with_penalty = parts.sides
+    least = tree.add(award, cap)
+    penalty = tree.minimum(penalty, tree.subtract(bonus, cap))
+    sides = Sides(with_bonus, tree.maximum(with_penalty, least))
+    return Parts(award, bonus, penalty, tree.maximum(points, least), parts.applies, sides)
+
+
+def _ceiling(parts: Parts, cap: Node) -> Parts:
+    """Lower all four scores to the ceiling *cap*. The excess comes off the bonus that is shown."""
+    award, bonus, penalty, points = parts.numbers
+    room = tree.maximum(tree.subtract(tree.add(cap, penalty), award), ZERO)
+    sides = Sides(*(tree.minimum(side, cap) for side in parts.sides))
+    award, points = tree.minimum(award, cap), tree.minimum(points, cap)
+    return Parts(award, tree.minimum(bonus, room), penalty, points, parts.applies, sides)
+
+
+def _floor(parts: Parts, cap: Node) -> Parts:
+    """Raise all four scores to the floor *cap*. The shortfall comes off the penalty that is shown."""
     award, bonus, penalty, points = parts.numbers
     room = tree.maximum(tree.subtract(tree.add(award, bonus), cap), ZERO)
-    award = tree.maximum(award, tree.subtract(cap, bonus))
-    return award, bonus, tree.minimum(penalty, room), tree.maximum(points, cap)
-
-
-def _floor_sides(parts: Parts, cap: Node) -> Sides:
-    with_bonus, with_penalty = parts.sides
-    least = tree.subtract(cap, parts.bonus)
-    return Sides(tree.maximum(with_bonus, cap), tree.maximum(with_penalty, least))
+    sides = Sides(*(tree.maximum(side, cap) for side in parts.sides))
+    award, points = tree.maximum(award, cap), tree.maximum(points, cap)
+    return Parts(award, bonus, tree.minimum(penalty, room), points, parts.applies, sides)
 
 
 # In the order in which they apply.
 CAPS: Mapping[str, Cap] = FrozenDict(
     {
-        "bonus": Cap(_bonus, lambda parts: parts.bonus, GAIN, promised=True, sides=_bonus_sides),
-        "penalty": Cap(_penalty, lambda parts: parts.penalty, GAIN, sides=_penalty_sides),
-        "net_high": Cap(_net_high, _net, GAIN, promised=True, sides=_net_high_sides),
-        "net_low": Cap(_net_low, _net, LOSS, lowest=True, sides=_net_low_sides),
-        "ceiling": Cap(_ceiling, lambda parts: parts.points, promised=True, sides=_ceiling_sides),
-        "floor": Cap(_floor, lambda parts: parts.points, lowest=True, sides=_floor_sides),
+        "bonus": Cap(_bonus, lambda parts: parts.bonus, GAIN, promised=True),
+        "penalty": Cap(_penalty, lambda parts: parts.penalty, GAIN),
+        "net_high": Cap(_net_high, _net, GAIN, promised=True),
+        "net_low": Cap(_net_low, _net, LOSS, lowest=True),
+        "ceiling": Cap(_ceiling, lambda parts: parts.points, promised=True),
+        "floor": Cap(_floor, lambda parts: parts.points, lowest=True),
     }
 )
-
-
-def apply_caps_stepwise(parts: Parts, limits: Limits) -> Iterator[tuple[str, Parts]]:
-    """Yield *parts* after each cap of *limits*, with the name of the cap."""
-    for name, cap in limits:
-        kind = CAPS[name]
-        award, bonus, penalty, points = kind.apply(parts, tree.amount(cap))
-        rounded = parts.rounded
-        if rounded is not None and kind.sides is not None:
-            rounded = kind.sides(parts, tree.amount(cap))
-        parts = Parts(award, bonus, penalty, points, parts.applies, rounded)
-        yield name, parts
+# The caps under which a bonus or a penalty may change the points by less than its amount.
+ABSORBING_CAPS = frozenset(["net_high", "net_low", "ceiling", "floor"])
 
 
 # What may decide between equal totals, of the covenant or of one of its nodes; more of it is better. So may a

@@ -3,7 +3,8 @@
 Start at `score.py`, which scores a bloc in these steps:
 
 1. `report_checks.py` chooses the stage and checks its values. `value_checks.py` lists the checks of computed figures.
-2. `whole.py` builds the covenant's one formula, with the sums, means and rescaling of `combining.py`.
+2. `whole.py` builds the covenant's one formula from its periods. `period_builder.py` builds each period from the lines
+   of `line_builder.py`, with the sums, means, caps and rescaling of `combining.py`.
 3. `participation.py` says what counts for a unit, `evidence.py` gives its values, and `gaps.py` finds what it lacks.
 4. `evaluation.py` works the formula out, and `cards.py` makes the scorecard of `scorecard.py`.
 5. `ranking.py` ranks and breaks ties, and `standing.py` holds the results.

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable, Iterable, Sequence
+from collections.abc import Callable, Iterable, Iterator, Sequence
 from fractions import Fraction
 from functools import partial
 
@@ -20,21 +20,21 @@ from covenant_rules._engine.compiled.covenant import (
 from covenant_rules._engine.compiled.unscored import is_for_information
 from covenant_rules._engine.formula import tree
 from covenant_rules._engine.formula.tree import ONE, ZERO, Node
-from covenant_rules._engine.model.caps import Limits, Parts, Sides, apply_caps_stepwise
+from covenant_rules._engine.model.caps import CAPS, NO_LIMITS, Limits, Parts, Sides
 from covenant_rules._engine.model.terms import Combine, NotApplicable
+from covenant_rules._engine.scoring.former_formula import formerly_capped
 
 
 def _each(change: Callable[..., Node], *parts: Parts, applies: Node = ONE) -> Parts:
-    """Apply *change* across *parts*: to all their awards, then to their bonuses, penalties and points."""
+    """Apply *change* across *parts*: to all their awards, then to their bonuses, penalties, points and sides."""
     columns = zip(*(part.numbers for part in parts), strict=True)
     award, bonus, penalty, points = (change(*numbers) for numbers in columns)
-    # Rounded parts carry two more numbers for the caps above them: the points with only the bonus or the penalty.
-    rounded = None
-    if any(part.rounded is not None for part in parts):
+    sides = None
+    if any(part.kept_sides is not None for part in parts):
         with_bonus = change(*(part.sides.with_bonus for part in parts))
         with_penalty = change(*(part.sides.with_penalty for part in parts))
-        rounded = Sides(with_bonus, with_penalty)
-    return Parts(award, bonus, penalty, points, applies, rounded)
+        sides = Sides(with_bonus, with_penalty)
+    return Parts(award, bonus, penalty, points, applies, sides)
 
 
 NOTHING = Parts(ZERO)
@@ -140,15 +140,30 @@ def _weighted_mean(values: Iterable[Node], weights: Sequence[Node]) -> Node:
     return tree.ratio(tree.add(*terms), tree.add(*weights), ZERO)
 
 
+def summed(parts: Iterable[Parts]) -> Parts:
+    """Return the sum of *parts*."""
+    return _each(tree.add, *parts)
+
+
 def combined(children: Sequence[Child], parent: Content | Covenant) -> Parts:
     """Return the sum, weighted mean or best of the criteria of a content, or of the contents of a covenant."""
-    parts = [child.parts for child in children]
     if parent.combine is Combine.SUM:
-        return _each(tree.add, *parts)
+        return summed(child.parts for child in children)
     if parent.combine is Combine.MEAN:
-        averaged = [_as_averaged(child, averaging_of(parent)) for child in children]
-        return _each(partial(_mean_of_children, averaged), *(child.parts for child in averaged))
-    return _best_child(children)
+        return _mean_with_additions(children, averaging_of(parent))
+    # Old records chose the best before the caps.
+    limits = NO_LIMITS if undone("doing-better-never-costs") else parent.limits.on_amounts
+    return _best_child(children, limits)
+
+
+def _mean_with_additions(children: Sequence[Child], averaging: Averaging) -> Parts:
+    """Return the mean of *children*, plus the bonuses and penalties of those that are added to it in full."""
+    averaged = [
+        _as_averaged(child, averaging) for child in children if child.id not in averaging.in_full
+    ]
+    parts = _each(partial(_mean_of_children, averaged), *(child.parts for child in averaged))
+    additions = [child.parts for child in children if child.id in averaging.in_full]
+    return summed([parts, *additions]) if additions else parts
 
 
 def _as_averaged(child: Child, averaging: Averaging) -> Child:
@@ -162,8 +177,8 @@ def _as_averaged(child: Child, averaging: Averaging) -> Child:
 def _mean_of_children(children: Sequence[Child], *values: Node) -> Node:
     """Return the weighted mean of one value of each child.
 
-    A part with nothing but a bonus must not lower the mean. So its share is added to the mean of the others:
-    a bonus of 2 beside a content of 8 points gives 8 + 2 / 2.
+    A weighted part with nothing but a bonus must not lower the mean. So its share is added to the mean of the others:
+    a bonus of 2 beside a content of 8 points and the same weight gives 8 + 2 / 2.
     """
     weights = [tree.multiply(tree.amount(child.weight), child.counts) for child in children]
     if all(child.lacks_standard == ZERO for child in children):
@@ -176,16 +191,21 @@ def _mean_of_children(children: Sequence[Child], *values: Node) -> Node:
     return tree.add(_weighted_mean(values, weights_in_mean), _weighted_mean(added_values, weights))
 
 
-def _best_child(children: Sequence[Child]) -> Parts:
-    """Return the parts of the child with the most points among those that count; the first wins a tie."""
+def _best_child(children: Sequence[Child], limits: Limits) -> Parts:
+    """Return the parts of the child that keeps the most points under *limits*; the first wins a tie.
+
+    Under a cap of 1 on bonuses, 10 points are better than 7 with a bonus of 4.
+    """
     best = NOTHING
+    best_points: Node = ZERO
     any_counted: Node = ZERO
     for child in children:
-        earlier_one_is_as_good = tree.all_of(
-            any_counted, tree.at_least(best.points, child.parts.points)
-        )
+        points = limited(child.parts, limits).points
+        earlier_one_is_as_good = tree.all_of(any_counted, tree.at_least(best_points, points))
         is_removed = tree.subtract(ONE, child.counts)
-        best = chosen(tree.any_of(earlier_one_is_as_good, is_removed), best, child.parts)
+        is_passed_over = tree.any_of(earlier_one_is_as_good, is_removed)
+        best = chosen(is_passed_over, best, child.parts)
+        best_points = tree.when(is_passed_over, best_points, points)
         any_counted = tree.any_of(any_counted, child.counts)
     return best
 
@@ -235,12 +255,20 @@ def with_award_scaled(parts: Parts, factor: Node) -> Parts:
     award = tree.multiply(factor, parts.award)
     gain = tree.multiply(tree.subtract(factor, ONE), parts.award)
     points = tree.add(parts.points, gain)
-    if parts.rounded is None:
+    if parts.kept_sides is None:
         return evolve(parts, award=award, points=points)
-    # Rounded parts also keep award + bonus and award - penalty, for the caps above them. Both include the award.
-    with_bonus, with_penalty = parts.rounded
-    sides = Sides(tree.add(with_bonus, gain), tree.add(with_penalty, gain))
-    return evolve(parts, award=award, points=points, rounded=sides)
+    sides = Sides(*(tree.add(side, gain) for side in parts.kept_sides))
+    return evolve(parts, award=award, points=points, kept_sides=sides)
+
+
+def apply_caps_stepwise(parts: Parts, limits: Limits) -> Iterator[tuple[str, Parts]]:
+    """Yield *parts* after each cap of *limits*, with the name of the cap."""
+    for name, cap in limits:
+        if undone("doing-better-never-costs"):
+            parts = formerly_capped(name, parts, tree.amount(cap))
+        else:
+            parts = CAPS[name].apply(parts, tree.amount(cap))
+        yield name, parts
 
 
 def limited(parts: Parts, limits: Limits) -> Parts:

@@ -30,7 +30,6 @@ from covenant_rules._engine.formula.interval import Interval
 from covenant_rules._engine.formula.open_ranges import OpenRanges
 from covenant_rules._engine.formula.quantity import STATED_POINTS
 from covenant_rules._engine.formula.tree import Apply, Calculation, Constant, Node, Op, Symbol
-from covenant_rules._engine.model.caps import Limits
 from covenant_rules._engine.scoring.as_loaded import as_when_loaded
 from covenant_rules._engine.scoring.entered_points import (
     Amounts,
@@ -38,6 +37,7 @@ from covenant_rules._engine.scoring.entered_points import (
     amount_symbols,
     assume,
     divide,
+    has_absorbing_cap,
     nearest,
 )
 from covenant_rules._engine.scoring.participation import criteria_under, has_row_for
@@ -70,7 +70,7 @@ class Division:
         self.earned = earned_amounts(covenant, self.node, period or None, inside)
         before_limits = self.earned
         if _has_limits(self.node):
-            unlimited = evolve(self.node, limits=_opened(self.node.limits))
+            unlimited = evolve(self.node, limits=self.node.limits.on_amounts)
             before_limits = earned_amounts(covenant, unlimited, period or None, inside)
         roots = [*self.earned, before_limits.award, before_limits.bonus, before_limits.penalty]
         self.has_limits_inside = False
@@ -95,6 +95,8 @@ class Division:
         self._keeps_zeros_beside_figures = undone("later-entries-count")
         # In old records, a blank might bring a criterion inside to its limit, and so hide a reported amount.
         self._counts_as_reported = self.has_limits_inside and not undone("later-entries-count")
+        # In old records, a floor or ceiling did not hold for the sides.
+        self._limits_sides = not undone("doing-better-never-costs") and has_absorbing_cap(self.node)
         self._ranges = OpenRanges(Calculation.of(roots))
         self._memo: dict[object, object] = {}
 
@@ -117,8 +119,9 @@ class Division:
         No missing figure is taken to bring a criterion inside to its floor or ceiling.
         """
         if earned := self.settled(figures):
-            return divide(points, earned)
-        award, bonus, penalty, possible, _, _, without_bonus, *further = self._values(figures)
+            return self.divide(points, earned)
+        award, bonus, penalty, possible, *further = self._values(figures)
+        with_bonus, with_penalty, without_bonus, *further = further
         open_award, open_bonus, open_penalty, *reported = further
         before_limits = Ranges(open_award, open_bonus, open_penalty, without_bonus)
         if self._counts_as_reported:
@@ -134,7 +137,18 @@ class Division:
         if is_at_limit := self._is_at_limit(explained):
             limited = assume_within(Ranges(award, bonus, penalty, without_bonus))
             earned = Amounts(*map(partial(tree.when, is_at_limit), limited, earned))
-        return divide(points, earned)
+        if self._limits_sides:
+            earned = earned._replace(
+                award=nearest(earned.award, award),
+                points=nearest(earned.points, possible),
+                with_bonus=nearest(earned.with_bonus, with_bonus),
+                with_penalty=nearest(earned.with_penalty, with_penalty),
+            )
+        return self.divide(points, earned)
+
+    def divide(self, points: Node, earned: Amounts) -> Amounts:
+        """Return the amounts in *points* for figures that have *earned* so much."""
+        return divide(points, earned, orders_sides=self._limits_sides)
 
     def _is_at_limit(self, points: Node) -> Node | None:
         """Return the condition that *points* reach the floor or the ceiling; None if there is neither."""
@@ -168,7 +182,7 @@ class Division:
     def formulas(self, points: Node) -> dict[str, Node]:
         """Return the formula of each amount in *points* by its variable, for units whose figures are `settled`."""
         names = (symbol.name for symbol in amount_symbols(self.key))
-        return dict(zip(names, divide(points, self.earned), strict=True))
+        return dict(zip(names, self.divide(points, self.earned), strict=True))
 
     def settled(self, figures: Figures) -> Amounts | None:
         """Return what a unit's *figures* earn, or None if a missing one leaves any amount open."""
@@ -200,14 +214,10 @@ def _has_limits(node: Content | Criterion) -> bool:
     return node.limits.floor is not None or node.limits.ceiling is not None
 
 
-def _opened(limits: Limits) -> Limits:
-    return evolve(limits, floor=None, ceiling=None)
-
-
 def _without_any_limits(content: Content) -> Content:
     """Return *content* without a floor or ceiling, neither its own nor one of its criteria."""
-    criteria = tuple(evolve(each, limits=_opened(each.limits)) for each in content.criteria)
-    return evolve(content, limits=_opened(content.limits), criteria=criteria)
+    criteria = tuple(evolve(each, limits=each.limits.on_amounts) for each in content.criteria)
+    return evolve(content, limits=content.limits.on_amounts, criteria=criteria)
 
 
 def _keeping(reported: Interval, possible: Interval) -> Interval:

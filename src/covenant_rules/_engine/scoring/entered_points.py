@@ -14,6 +14,7 @@ from __future__ import annotations
 from typing import NamedTuple
 
 from covenant_rules._common.memo import once_per_value
+from covenant_rules._common.semantics import undone
 from covenant_rules._engine.compiled.covenant import Content, Covenant, Criterion, Effect
 from covenant_rules._engine.compiled.switches import Role, switch_symbol
 from covenant_rules._engine.formula import tree
@@ -29,7 +30,7 @@ from covenant_rules._engine.formula.tree import (
     minimum,
     subtract,
 )
-from covenant_rules._engine.model.caps import Limits, Parts, Sides
+from covenant_rules._engine.model.caps import ABSORBING_CAPS, Limits, Parts, Sides
 from covenant_rules._engine.model.terms import Rounding, Stage
 from covenant_rules._engine.scoring.combining import RESCALING
 
@@ -55,14 +56,15 @@ class Ranges(NamedTuple):
     without_bonus: Interval
 
 
-def divide(points: Node, earned: Amounts) -> Amounts:
+def divide(points: Node, earned: Amounts, *, orders_sides: bool) -> Amounts:
     """Return the amounts in entered *points*.
 
     With 6 and a bonus of 3 *earned*, 8 is 6 + 2, 4 is 4 + 0, and 10 is 7 + 3.
     Constants give constants, for one unit. Formulas give formulas, for a whole column of units.
+    *orders_sides* keeps the award between the two sides, which old records did not.
     """
     change = subtract(points, earned.points)
-    # After rounding, a bonus is worth what it adds to the rounded points, and a penalty what it takes.
+    # After rounding or a limit, a bonus is worth what it adds to the points, and a penalty what it takes.
     bonus = maximum(subtract(earned.points, earned.with_penalty), ZERO)
     penalty = maximum(subtract(earned.with_bonus, earned.points), ZERO)
     off_bonus = minimum(maximum(subtract(ZERO, change), ZERO), bonus)
@@ -71,13 +73,18 @@ def divide(points: Node, earned: Amounts) -> Amounts:
 
     is_cut = tree.apply(Op.MORE, ZERO, change)
     is_raise = tree.apply(Op.MORE, change, ZERO)
+    award = add(earned.award, rest)
+    with_bonus = subtract(add(earned.with_bonus, rest), off_bonus)
     with_penalty = add(earned.with_penalty, rest, off_penalty)
+    if orders_sides:
+        # 2 + 1 - 5 stops at a floor of 0. Raised to 3, it is 2 with its bonus, and not 3 without one.
+        with_bonus, with_penalty = maximum(with_bonus, award), minimum(with_penalty, award)
     return Amounts(
-        award=add(earned.award, rest),
+        award=award,
         bonus=tree.when(is_cut, subtract(bonus, off_bonus), earned.bonus),
         penalty=tree.when(is_raise, subtract(penalty, off_penalty), earned.penalty),
         points=points,
-        with_bonus=subtract(add(earned.with_bonus, rest), off_bonus),
+        with_bonus=with_bonus,
         with_penalty=with_penalty,
         without_bonus=maximum(with_penalty, minimum(points, earned.without_bonus)),
     )
@@ -120,9 +127,10 @@ def divided_parts(points: Node, node: Content | Criterion, key: str, rounding: R
     bonus = amounts.bonus if may_have(Effect.BONUS, node) else ZERO
     penalty = amounts.penalty if may_have(Effect.PENALTY, node) else ZERO
     own_level = Stage.CONTENT if isinstance(node, Content) else Stage.CRITERION
-    if rounding.at in (Stage.CRITERION, own_level):
+    is_limited = has_absorbing_cap(node) and not undone("doing-better-never-costs")
+    if is_limited or rounding.at in (Stage.CRITERION, own_level):
         sides = Sides(amounts.with_bonus, amounts.with_penalty)
-        return Parts(amounts.award, bonus, penalty, points, rounded=sides)
+        return Parts(amounts.award, bonus, penalty, points, kept_sides=sides)
     return Parts(add(subtract(points, bonus), penalty), bonus, penalty, points)
 
 
@@ -138,6 +146,12 @@ def may_have(effect: Effect, node: Content | Criterion) -> bool:
     if isinstance(node, Content):
         return any(may_have(effect, criterion) for criterion in node.criteria)
     return bool(node.slot and not node.items) or any(line.effect is effect for line in node.lines)
+
+
+def has_absorbing_cap(node: Content | Criterion) -> bool:
+    """Say whether *node*, or a criterion in it, has a floor, a ceiling or `net`."""
+    criteria = node.criteria if isinstance(node, Content) else ()
+    return any(name in ABSORBING_CAPS for each in (node, *criteria) for name, _ in each.limits)
 
 
 @once_per_value

@@ -23,13 +23,14 @@ from covenant_rules._engine.compiled.switches import (
 from covenant_rules._engine.formula import tree
 from covenant_rules._engine.formula.quantity import STATED_POINTS
 from covenant_rules._engine.formula.tree import ONE, ZERO, Node
-from covenant_rules._engine.model.caps import CAPS, Limits, Parts, Sides, apply_caps_stepwise
+from covenant_rules._engine.model.caps import CAPS, Limits, Parts, Sides
 from covenant_rules._engine.model.terms import Combine, NotApplicable, Rounding, Stage
 from covenant_rules._engine.scoring.as_loaded import as_when_loaded
 from covenant_rules._engine.scoring.combining import (
     NOTHING,
     Child,
     Removal,
+    apply_caps_stepwise,
     chosen,
     combined,
     scaled,
@@ -297,11 +298,8 @@ class PeriodBuilder(LineBuilder):
         self._add_step(("node", node.id), "rounding", points)
         if undone("caps-see-rounded-points"):
             return formerly_rounded(parts, points, rounding.decimals)
-        # Rounded points no longer equal award + bonus - penalty. So the caps of a higher level need two more rounded
-        # numbers, the *sides*: award + bonus, and award - penalty.
-        with_bonus, with_penalty = parts.sides
-        rounded_sides = Sides(round_off(with_bonus), round_off(with_penalty))
-        return evolve(parts, award=round_off(parts.award), points=points, rounded=rounded_sides)
+        sides = Sides(*map(round_off, parts.sides))
+        return evolve(parts, award=round_off(parts.award), points=points, kept_sides=sides)
 
 
 @once_per_value

@@ -146,17 +146,18 @@ def weights_text(
         if value_of(mean, known) == mean_in_ledger:
             working = equation_text(mean, known, card.filled.rounding, language)
             return [say("sentences.mean_working", language, working)]
-    weights = "; ".join(_title_with_weight(part, language) for part in averaged)
+    weighted = [part for part in averaged if part.id not in averaging_of(node).in_full]
+    weights = "; ".join(_title_with_weight(part, language) for part in weighted)
     return [say("sentences.mean_weights", language, weights)]
 
 
 def _mean_of_parts(
     parts: Sequence[Content | Criterion], averaging: Averaging, card: Scorecard
 ) -> Node:
-    """Return the mean of *parts*. A part with only a bonus or penalty adds its share: (8 + 9) / 2 + 3 / 3."""
-    all_weights = sum(part.weight for part in parts)
+    """Return the mean of *parts*. A part with only a bonus or penalty adds it, or its share: (8 + 9) / 2 + 3 / 3."""
+    all_weights = sum(part.weight for part in parts if part.id not in averaging.in_full)
     weights: dict[Node, Fraction] = {}
-    shares = []
+    shares: list[Node] = []
     for part in parts:
         points: Node = Symbol(part.id, ANY)
         if part.id in averaging.factors:  # a mark of 4 out of 5 in a mean of 70 is 70 × 4 / 5
@@ -167,7 +168,9 @@ def _mean_of_parts(
         is_emptied = isinstance(part, Content) and _is_rescaled_away(
             part, standard_criteria(part), card
         )
-        if not is_emptied and part.id not in averaging.outside_divisor:
+        if part.id in averaging.in_full:
+            shares.append(points)
+        elif not is_emptied and part.id not in averaging.outside_divisor:
             weights[points] = part.weight
         elif part.weight:
             shares.append(Apply(Op.DIVIDE, (points, Constant(all_weights / part.weight))))

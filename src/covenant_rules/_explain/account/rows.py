@@ -36,6 +36,7 @@ from covenant_rules._engine.scoring.evidence import UnitEvidence, evidence_of
 from covenant_rules._engine.scoring.periods import terms_of
 from covenant_rules._explain.account.absences import absence_sentences
 from covenant_rules._explain.account.applying_standards import reduced_standards
+from covenant_rules._explain.account.counted_amounts import counted_amounts
 from covenant_rules._explain.account.means import weights_text
 from covenant_rules._explain.account.other_posts import listed_chapters
 from covenant_rules._explain.account.period_steps import combination_by_period, step_by_period
@@ -173,7 +174,8 @@ def statement_rows(
         if card.is_classified:
             parts = [earned.points for earned in card.contents.values()]
             rows += _step_rows(sentences, card.filled, parts, ledger.rest, card.total)
-        rows.append(_total_row(card, absences, language))
+        counted = counted_amounts(card, evidence, card.filled, language)
+        rows.append(_total_row(card, [*absences, *counted], language))
     return rows
 
 
@@ -251,6 +253,7 @@ def _content_row(
         if not chapter.parts or entry.kind in ("not_applicable", "stated_in_period")
     ]
     remarks += filter(None, sentences.by_period(content, chapter.entries))
+    remarks += counted_amounts(card, sentences.evidence, content, sentences.language)
     # A content that is printed as 20 of 20 may get "19.996 before rounding, which is short of the standard."
     if shortfall := sentences.short_of_standard(content):
         remarks.append(upper_first(shortfall) + ".")
@@ -384,14 +387,14 @@ def _scaling(sentences: Sentences, node: Covenant | Content, added: Interval) ->
     return f" ({equation_text(scaled, {base: earned}, card.filled.rounding, sentences.language)})"
 
 
-def _total_row(card: Scorecard, absences: Sequence[str], language: Language) -> StatementRow:
+def _total_row(card: Scorecard, sentences: Sequence[str], language: Language) -> StatementRow:
     """Return the last row: the total, with remarks on the unit's status, its periods and any ranges."""
     remarks = []
     reason = card.status_reason
     if reason is not None:  # "Not classified: REASON."
         status = upper_first(say(f"standings.status_{card.status}", language))
         remarks.append(f"{status}: {reason.in_(language)}.")
-    remarks += absences
+    remarks += sentences
     if period_totals := list(_period_totals(card, language)):
         remarks.append(say("clauses.period_totals", language, "; ".join(period_totals)))
     if card.is_classified and any(score.points.exact is None for score in card.contents.values()):

@@ -18,7 +18,7 @@ from covenant_rules._common.memo import once_per_value
 from covenant_rules._engine.compiled.covenant import Content, Covenant, Criterion, Heading
 from covenant_rules._engine.compiled.printed_numbers import format_points, printed_points
 from covenant_rules._engine.formula.interval import Interval
-from covenant_rules._engine.model.caps import CAPS
+from covenant_rules._engine.model.caps import CAPS, NO_LIMITS
 from covenant_rules._engine.model.terms import Combine, Rounding
 from covenant_rules._engine.scoring._shortcuts.generated_code import evaluate_with_generated_code
 from covenant_rules._engine.scoring.compiled import compile_covenant
@@ -142,5 +142,7 @@ def step_title(kind: str, node: Covenant | Content | Criterion, language: Langua
             wording = "sentences.lowered_floor"
         return say(wording, language, say(f"caps.{kind}_took", language), cap)
     if kind == "combine" and not isinstance(node, Criterion):
+        if node.combine is Combine.BEST_OF and node.limits.on_amounts != NO_LIMITS:
+            return say("caps.best_after_caps", language)
         return say(f"sentences.step_{node.combine}", language)
     return say(f"ledger.step_{kind}", language)

@@ -17,7 +17,6 @@ from covenant_rules._common.memo import once_per_value
 from covenant_rules._engine.formula.program import UnsupportedFormulaError
 from covenant_rules._engine.formula.tree import Node
 from covenant_rules._engine.scoring.division import Division, Figures, number_of
-from covenant_rules._engine.scoring.entered_points import divide
 from covenant_rules._frames.exact.arrays import Ints, Mask
 from covenant_rules._frames.exact.inputs import Inputs
 from covenant_rules._frames.exact.integers import distinct_rows, integer_series
@@ -78,7 +77,7 @@ def _rows_with_one_formula(
 def _plan(division: Division, figures: Figures | None) -> Plan:
     """Return the plan for rows that share these *figures*; with None, for rows that each have all their own."""
     if figures is None:
-        amounts = divide(division.entered, division.earned)
+        amounts = division.divide(division.entered, division.earned)
     else:
         amounts = division.divided(division.entered, figures)
     return Plan(amounts._asdict())

@@ -31,8 +31,9 @@ from covenant_rules._engine.compiled.switches import id_at_period
 from covenant_rules._engine.compiled.unscored import is_for_information
 from covenant_rules._engine.formula.quantity import declared_title
 from covenant_rules._engine.formula.tree import Symbol, amount, evaluate
-from covenant_rules._engine.model.caps import Parts, apply_caps_stepwise
+from covenant_rules._engine.model.caps import Parts
 from covenant_rules._engine.model.terms import Combine
+from covenant_rules._engine.scoring.combining import limited, summed
 from covenant_rules._load.forms.doubtful_scores import (
     fit_standard,
     possible_subtotals,
@@ -82,7 +83,7 @@ class ColumnReader:
     """Reads the scores of one unit at one stage.
 
     *columns* says in which column each table has them, and *points* collects what each node has earned.
-    *changes* has the bonus and the negative penalty that remain in each content after its caps.
+    *capped* has the parts of each content after its caps.
     *list_signs* has the sign that a heading such as “Điểm trừ” (penalties) gives to itself and to its list.
     *counted* has the scores that count for each criterion, with their signs.
     *doubtful* has the rows that may be misread, and *confirmed* the nodes whose written sum agrees with the reading.
@@ -95,7 +96,7 @@ class ColumnReader:
     unit_title: Text
     problems: list[Diagnostic]
     points: dict[Node, Fraction] = field(factory=dict)
-    changes: dict[Node, list[Fraction]] = field(factory=dict)
+    capped: dict[Node, Parts] = field(factory=dict)
     list_signs: dict[PrintedRow, int] = field(factory=dict)
     counted: dict[Node, dict[PrintedRow, Fraction]] = field(factory=dict)
     doubtful: set[PrintedRow] = field(factory=set)
@@ -324,7 +325,7 @@ class ColumnReader:
             # A 0 beside the heading is a blank. Another number may be the sum before or after the criterion's caps.
             if subtotal and scores.pop(heading, Fraction()):
                 change = sign * subtotal
-                capped, _ = _capped(criterion.points + change, [change], criterion)
+                capped = _points(_capped(criterion.points + change, [change], criterion))
                 self._compare(heading, [subtotal, capped - criterion.points])
 
     def _points_of_details(
@@ -353,7 +354,7 @@ class ColumnReader:
             self._report(SEVERAL_LEVELS, last_filled, node=criterion.id)
             return None
         base = sum(levels, Fraction()) if levels else criterion.points
-        points, _ = _capped(base + sum(changes), changes, criterion)
+        points = _points(_capped(base + sum(changes), changes, criterion))
         self.counted[node] = {
             row: -abs(score) if signs[row] == _PENALTY else score for row, score in scores.items()
         }
@@ -459,7 +460,8 @@ class ColumnReader:
             self.points[parent] = uncapped
             if content is not None:
                 changes = [_bonus_or_penalty(node, self.points[node]) for node in criteria]
-                self.points[parent], self.changes[parent] = _capped(uncapped, changes, content)
+                self.capped[parent] = _capped(uncapped, changes, content)
+                self.points[parent] = _points(self.capped[parent])
             # The table may print the sum before or after the content's caps.
             row = self.matching.rows.get(parent)
             if row and self._compare(row, [self.points[parent], uncapped]):
@@ -477,8 +479,10 @@ class ColumnReader:
                 sums = [sum((self.points[node] for node in group), Fraction()) for group in groups]
                 if contents in groups:  # the grand total, before or after the covenant's own caps
                     index = groups.index(contents)
-                    changes = [change for node in contents for change in self.changes.get(node, ())]
-                    sums.insert(index, _capped(sums[index], changes, self.covenant)[0])
+                    parts = summed(
+                        self.capped.get(node, Parts(amount(self.points[node]))) for node in contents
+                    )
+                    sums.insert(index, _points(limited(parts, self.covenant.limits)))
                     groups.insert(index, contents)
                 agreeing = self._compare(row, sums)
                 for group, total in zip(groups, sums, strict=True):
@@ -621,16 +625,14 @@ def _criteria_by_parent(nodes: Sequence[Node]) -> dict[Node, list[Node]]:
     return criteria_under
 
 
-def _capped(
-    points: Fraction, changes: Sequence[Fraction], node: Covenant | Content | Criterion
-) -> tuple[Fraction, list[Fraction]]:
+def _capped(points: Fraction, changes: Sequence[Fraction], node: Content | Criterion) -> Parts:
     """Return *points* and the *changes* in them, which are bonuses and negative penalties, within *node*'s limits."""
     bonus = sum((change for change in changes if change > 0), Fraction())
     penalty = sum((-change for change in changes if change < 0), Fraction())
     # The engine's caps work on formulas, so the numbers become constants, and the result is evaluated.
     uncapped = Parts(amount(points - bonus + penalty), amount(bonus), amount(penalty))
-    capped = uncapped
-    for _, after_cap in apply_caps_stepwise(uncapped, node.limits):
-        capped = after_cap
-    points, bonus, penalty = evaluate([capped.points, capped.bonus, capped.penalty], {})
-    return points, [bonus, -penalty]
+    return limited(uncapped, node.limits)
+
+
+def _points(parts: Parts) -> Fraction:
+    return evaluate([parts.points], {})[0]

@@ -10,7 +10,7 @@ A *place* is the number or title by which the paper refers to a content, a crite
 from __future__ import annotations
 
 from collections import Counter, defaultdict
-from collections.abc import Callable, Iterable, Iterator
+from collections.abc import Callable, Iterable, Iterator, Sequence
 from datetime import date
 from fractions import Fraction
 from functools import cached_property
@@ -41,7 +41,7 @@ from covenant_rules._engine.compiled.titles import (
 )
 from covenant_rules._engine.compiled.unscored import is_for_information, scored_among
 from covenant_rules._engine.formula.quantity import Quantity, Unit
-from covenant_rules._engine.model.caps import MEASURE_TIE_BREAKERS
+from covenant_rules._engine.model.caps import MEASURE_TIE_BREAKERS, NO_LIMITS
 from covenant_rules._engine.model.conditions import Marked, Measured
 from covenant_rules._engine.model.policy import conditions_of
 from covenant_rules._engine.model.terms import ALWAYS, Combine, NotApplicable, Unknown, rounds_total
@@ -51,6 +51,7 @@ from covenant_rules._engine.scoring.emptied_contents import (
     may_lower_floor,
     standard_criteria,
 )
+from covenant_rules._engine.scoring.entered_points import has_absorbing_cap
 from covenant_rules._explain.results.ties import LESS_IS_BETTER, breaker_title
 from covenant_rules._explain.rules.figure_methods import cap_texts, figure_texts
 from covenant_rules._explain.rules.figure_names import computed_figure
@@ -171,8 +172,12 @@ class _GeneralTerms:
             yield self.say("weights")  # "A weight that is not given is 1"
         if any(averaging_of(parent).factors for parent in parents):
             yield self.say("mean_of_shares")
-        if any(averaging_of(parent).outside_divisor for parent in parents):
+        averagings = [averaging_of(parent) for parent in parents]
+        if any(each.outside_divisor - each.in_full for each in averagings):
             yield self.say("outside_divisor")
+        in_full = {name for each in averagings for name in each.in_full}
+        if items := [self.item(node) for node in covenant.nodes.values() if node.id in in_full]:
+            yield self.say("in_full", ", ".join(items))
         yield from self._caps()
 
     def _caps(self) -> Iterator[str]:
@@ -188,6 +193,13 @@ class _GeneralTerms:
             yield self.say("ceiling_first")  # "What exceeds a ceiling comes off the bonus first"
         if "floor" in names and self._matters_by_itself(Effect.PENALTY):
             yield self.say("floor_first")
+        covenant = self.covenant
+        parents: list[Covenant | Content] = [covenant, *covenant.contents]
+        capping = [parent for parent in parents if parent.limits.on_amounts != NO_LIMITS]
+        if any(has_absorbing_cap(part) for parent in capping for part in _parts_of(parent)):
+            yield self.say("counts_changes")
+        if any(parent.combine is Combine.BEST_OF for parent in capping):
+            yield self.say("best_after_caps")
 
     def _words_for_bonus_and_penalty(self) -> Iterator[str]:
         """Yield which words of the table mark a bonus or a penalty, and which only seem to.
@@ -648,3 +660,7 @@ class _GeneralTerms:
         if breaker.what in (Effect.BONUS, Effect.PENALTY) and any(self.caps):
             title = self.say("after_caps", title)
         return self.say("less_wins" if breaker.what in LESS_IS_BETTER else "more_wins", title)
+
+
+def _parts_of(parent: Covenant | Content) -> Sequence[Content | Criterion]:
+    return parent.contents if isinstance(parent, Covenant) else parent.criteria
