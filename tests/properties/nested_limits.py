@@ -81,6 +81,19 @@ def draw_year(tape):
     return NestedYear(covenant, rows)
 
 
+def draw_year_with_a_best_part(tape):
+    """Draw a year without exemptions, whose only content takes its best criterion under caps of its own."""
+    year = draw_year(tape)
+    content = year.covenant["contents"][0]
+    content["combine"] = "best_of"
+    for node in (content, *content["criteria"]):
+        node.pop("not_applicable", None)
+    content["limits"] = content.get("limits", {}) | {tape.of(EFFECTS[1:]): tape.below(3)}
+    limits = {name: limit for name, limit in year.covenant.get("limits", {}).items() if name in ("floor", "ceiling")}
+    covenant = year.covenant | {"contents": [content], "limits": limits}
+    return NestedYear(covenant, {name: year.rows[name] for name in covenant["measures"]})
+
+
 def _is_best_refused(covenant):
     has_best = any(content["combine"] == "best_of" for content in covenant["contents"])
     return has_best and any(problem.code == BEST_UNDER_A_CAP for problem in cr.check(covenant))

@@ -33,7 +33,13 @@ RECORDS = {
     **{path.stem: path for path in HERE.glob("corrections/*.json")},
 }
 # The covenant of an old record keeps these rules after its replay.
-IN_FORMULAS = ["entered-points-keep-caps", "emptied-content-keeps-standard", "points-alone-keep-caps"]
+IN_FORMULAS = [
+    "entered-points-keep-caps",
+    "emptied-content-keeps-standard",
+    "points-alone-keep-caps",
+    "doing-better-never-costs",
+    "bonus-beside-a-mean-counts",
+]
 # These change what is taken from a source or a workbook. A record holds what was taken, so it verifies as it is: see tests/load/links.
 IN_SOURCES = {
     "short-form-keeps-target",

@@ -56,6 +56,7 @@ def draw_covenant(drawing: Drawing, largest: int) -> Document:
         "contents": contents,
         **_draw_limits(drawing),
     }
+    _keep_best_parts_decidable(covenant)
     if drawing.uses("tasks", once_in=6):
         _add_task_list(drawing, covenant)
     if tape.one_in(4):
@@ -82,6 +83,18 @@ def draw_covenant(drawing: Drawing, largest: int) -> Document:
     covenant["ranking"] = _draw_ranking(drawing, covenant)
     covenant["measures"] = dict(drawing.measures)
     return covenant
+
+
+def _keep_best_parts_decidable(covenant: Document) -> None:
+    """Take the caps and rescalings of the total away from above a content that takes its best criterion (E352)."""
+    contents = covenant["contents"]
+    if not any(each["combine"] == "best_of" and len(each["criteria"]) > 1 for each in contents):
+        return
+    for cap in ("bonus", "penalty", "net"):
+        covenant.get("limits", {}).pop(cap, None)
+    for node in nodes_of(covenant):
+        if node.get("not_applicable") in ("rescale", "rescale_sheet"):
+            node["not_applicable"] = "drop"
 
 
 def nodes_of(parent: Document) -> Iterator[Document]:
