@@ -63,11 +63,25 @@ def test_a_perfect_unit_fills_a_mean(written, perfect, with_half_of_b):
     assert "Working: " in standings["binh"].ledger.text("en")
 
 
-def test_a_row_of_bonuses_adds_its_share_and_lowers_no_mean():
+@pytest.mark.parametrize(
+    ("weight", "total", "working"), [(None, 88, "(80 + 90) / 2 + 3 = 88"), (1, 86, "(80 + 90) / 2 + 3 / 3 = 86")]
+)
+def test_a_row_of_bonuses_lowers_no_mean_and_counts_in_full_unless_it_has_a_weight(weight, total, working):
     rows = [{"unit": "an", "a": 80, "b": 90, "ideas": 1}]
-    result = cr.score(cr.load(mean_of(share("a", 100), share("b", 100), IDEAS), reports=rows))["an"]
-    assert result.total == 86
-    assert "(80 + 90) / 2 + 3 / 3 = 86" in result.ledger.text("en")
+    written = mean_of(share("a", 100), share("b", 100), evolve(IDEAS, weight=weight))
+    result = cr.score(cr.load(written, reports=rows))["an"]
+    assert result.total == total
+    assert working in result.ledger.text("en")
+    assert cr.score(cr.load(written), pl.DataFrame(rows)).table["total"].item() == total
+
+
+@pytest.mark.parametrize("scale", [None, 6, 9])
+def test_a_scale_may_include_the_bonus_beside_a_mean(scale):
+    """The scale of 6 less the bonus of 3 is also the plain mean of 6 and 0, which must not be taken for it."""
+    contents = [cr.Content("1", "Tasks", 6, [share("a", 6)]), cr.Content("2", "Bonuses", 0, [IDEAS])]
+    written = covenant(contents, combine="mean", scale=scale)
+    assert cr.evaluate(written, {"a": 100, "ideas": 1}).points == 9
+    assert cr.prove(written)
 
 
 @pytest.mark.parametrize(
