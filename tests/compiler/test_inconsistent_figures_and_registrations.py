@@ -81,7 +81,8 @@ CASES = [
     ("E643", lambda juror: (with_jury("mean", juror, True), {"a": {"not_applicable:m1": "có"}}), "a", True),
     ("E644", lambda way: (merging(way), rates(x=90, y=81), MERGED), "sum", "mean"),
     ("E644", lambda rate: (banded({"0": 100, ">= 1": 0}), rates(x=0, y=rate), MERGED), 1, 2),
-    ("W645", lambda points: (covenant(), {"a": {"rate": 80, "agreed:1.1": points}}), 950, 95),
+    ("E544", lambda points: (covenant(), {"a": {"rate": 80, "agreed:1.1": points}}), 950, 95),
+    ("W645", lambda points: (covenant(), {"a": {"rate": 80, "agreed:1.1": points}}), 150, 95),
     ("W645", lambda points: (covenant(periods=TWO_MONTHS), {"a": {"agreed:1": points}}), 101, 100),
     ("E522", lambda points: (covenant(periods=TWO_MONTHS), {"a": {"rate@t1": 80, "points:1.1@t1": points}}), 85, 80),
     (

@@ -15,6 +15,7 @@ import covenant_rules as cr
 
 NO_LIMITS = ("E232", "E343")  # the scorer does not work out whether a figure or a line has an upper limit
 IMPOSSIBLE_POINTS = "E522"
+BEYOND_A_MEETING = ("E543", "E544")  # the laws of acts judge these refusals of agreed points
 PERCENT_OR_FRACTION = "E530"
 YEARS = 8  # reports for each covenant, which takes longer to read than to score
 YEARS_WITH_A_MEETING = (5, 6, 7)
@@ -92,6 +93,8 @@ def _foreseen_errors(units, reports):
     codes = set()
     if any(row["measure"].startswith("points:") for row in reports.rows):
         codes.add(IMPOSSIBLE_POINTS)
+    if any(row["measure"].startswith("agreed:") for row in reports.rows):
+        codes.update(BEYOND_A_MEETING)
     if any(re.fullmatch(r"0\.[5-9]\d*", str(row["value"])) for row in reports.rows):
         codes.add(PERCENT_OR_FRACTION)
     for unit in units:

@@ -9,7 +9,7 @@ from tests.differential.random_blocs import Writer, as_text
 from tests.differential.random_reports import Reporter
 from tests.differential.reported import Report, final_values
 from tests.differential.shorthands import only, under_headings
-from tests.properties.independent_comparison import load
+from tests.properties.independent_comparison import YEARS, load
 
 import covenant_rules as cr
 
@@ -92,10 +92,16 @@ def shipped_covenant(folder):
 
 
 def drawn_year(seed):
-    """Return the first year of a seed, or None if it is refused; `test_independent_scorer.py` judges refusals."""
+    """Return the first year of a seed that is accepted, or None; `test_independent_scorer.py` judges refusals."""
     writer = Writer(seed)
-    reports = Reporter(writer).draw()
+    reporter = Reporter(writer)
+    for _ in range(YEARS):
+        if year := _accepted_year(writer, reporter.draw()):
+            return year
+    return None
 
+
+def _accepted_year(writer, reports):
     def read_with_tasks(rows):
         return load(writer.texts, [rows, reports.tasks])
 

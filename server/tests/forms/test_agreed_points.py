@@ -7,6 +7,7 @@ import pytest
 from covenant_rules import model as m
 
 from covenant_rules_server.models import Figure
+from covenant_rules_server.state.caching import clear_caches
 
 from ..conftest import FOLDER
 from ..people import Bloc, upload
@@ -109,3 +110,61 @@ def test_the_list_of_changes_leaves_out_points_that_a_meeting_overruled(database
     page = appraiser.fill("a", {"1.1": "4", "1.2": "4", "agreed:1.1": "7"}, "họp khối")
 
     assert page.main.xpath(".//ul[@id='marked']//a/@href") == ["#1.2"]
+
+
+def test_points_without_their_decimal_mark_are_not_taken(bloc):
+    page = bloc.enter("@appraiser").fill("xa-c", {"agreed:1.1": "425"}, "họp khối")
+
+    assert "dấu thập phân" in page.text
+    assert bloc.total("xa-c") == TOTAL
+
+
+def test_stored_points_without_their_decimal_mark_are_named_and_can_be_mended(bloc):
+    appraiser, head = bloc.enter("@appraiser"), bloc.enter("@head")
+    appraiser.fill("xa-c", {"agreed:1.1": "50"}, "họp khối")
+    Figure.objects.filter(measure="agreed:1.1").update(value="425")
+    clear_caches()
+
+    assert "Phiếu của Xã C có số liệu" in head.get().text
+    assert "dấu thập phân" in appraiser.get("units/xa-c").text
+    assert head.get("preview").status == 409
+    appraiser.fill("xa-c", {"agreed:1.1": "42,5"}, "theo biên bản")
+    assert bloc.total("xa-c") == TOTAL + 7.5
+
+
+def half_years_under_a_cap(folder):
+    """Return a year whose half-years of 10 - 6 and 10 count 8 and 10."""
+    lines = [m.Line(award="core.full"), m.Line(penalty="core.per_case", with_={"each": 1}, from_={"count": "late"})]
+    halves = [m.Period(name, name.upper(), 1) for name in ("h1", "h2")]
+    criteria = [m.Criterion("1.1", "Hồ sơ", 10, lines=lines)]
+    covenant = m.to_dict(cr.covenant_of("Khối", criteria, periods=halves, limits={"penalty": 2}))
+    units = {"covenant": covenant["covenant"], "units": [{"unit": "a", "title": "Sở A"}]}
+    (folder / "covenant.yaml").write_text(json.dumps(covenant))
+    (folder / "registrations.yaml").write_text(json.dumps(units))
+    (folder / "reports.csv").write_text("unit,stage,late@h1,late@h2\na,self,6,0")
+    return Bloc.from_folder(folder)
+
+
+def test_a_raise_for_the_year_that_would_lower_the_total_is_not_taken(database, tmp_path):
+    bloc = half_years_under_a_cap(tmp_path)
+    appraiser = bloc.enter("@appraiser")
+
+    page = appraiser.fill("a", {"agreed:1.1": "7,1"}, "họp khối")
+
+    assert "điểm các kỳ khác nhau" in page.text
+    assert bloc.total("a") == 9
+    appraiser.fill("a", {"agreed:1.1@h1": "9"}, "họp khối")
+    assert bloc.total("a") == 9.5
+
+
+def test_a_stored_raise_that_lowers_the_total_is_named_and_can_be_withdrawn(database, tmp_path):
+    bloc = half_years_under_a_cap(tmp_path)
+    appraiser, head = bloc.enter("@appraiser"), bloc.enter("@head")
+    appraiser.fill("a", {"agreed:1.1": "10"}, "họp khối")
+    Figure.objects.filter(measure="agreed:1.1").update(value="7.1")
+    clear_caches()
+
+    assert "Phiếu của Sở A có số liệu" in head.get().text
+    assert "điểm các kỳ khác nhau" in appraiser.get("units/a").text
+    appraiser.fill("a", {"agreed:1.1": "không"}, "theo biên bản")
+    assert bloc.total("a") == 9

@@ -8,6 +8,7 @@ from pathlib import Path
 
 import polars as pl
 import pytest
+from tests.engine.scoring.outcomes import outcome
 from tests.engine.scoring.years import CORE, COUNT, OF_BEST, PERCENT, TWO_MONTHS, covenant, criterion, parts, score
 
 import covenant_rules as cr
@@ -40,20 +41,6 @@ def capped(own_limits=None, **keys):
 
 def total(terms, figures):
     return score(terms, {"a": figures})["a"].total
-
-
-def outcome(terms, figures):
-    """Return a unit's total, or the code that refuses it. A frame of many such units must give the same."""
-    frame = pl.DataFrame([{"unit": f"u{number}", "note": "Hội nghị", **figures} for number in range(20)])
-    scores = cr.score(cr.load(terms, registry=CORE), frame)
-    try:
-        points = total(terms, figures)
-    except cr.CovenantError as error:
-        (code,) = {problem.code for problem in error.diagnostics}
-        assert {cell.found.code for cell in scores.bad} == {code}
-        return code
-    assert set(map(Fraction, scores.table["total"])) == {points}
-    return points
 
 
 @pytest.mark.parametrize(("agreed", "expected"), [(9, 101), (8, 101), (4, 99), (10, 102), (15, 107)])
@@ -435,10 +422,15 @@ def test_columns_give_the_totals_of_single_units(keys):
     frame = pl.DataFrame([{"unit": unit, "note": "Hội nghị", **row} for unit, row in figures.items()])
 
     scores = cr.score(cr.load(capped(**keys), registry=CORE), frame)
-    standings = score(capped(**keys), figures)
+    refused = {cell.unit for cell in scores.bad}
+    standings = score(capped(**keys), {unit: row for unit, row in figures.items() if unit not in refused})
 
+    assert len(refused) < len(figures) / 20
     for unit, points in scores.table.select("unit", "total").rows():
-        assert (points and Fraction(points)) == standings[unit].total
+        if unit in refused:
+            assert outcome(capped(**keys), figures[unit]) == "E543"
+        else:
+            assert (points and Fraction(points)) == standings[unit].total
 
 
 @pytest.mark.slow

@@ -22,6 +22,7 @@ from covenant_rules._common.memo import once_per_row
 from covenant_rules._common.names import clean_name
 from covenant_rules._engine.compiled.covenant import Covenant, Criterion
 from covenant_rules._engine.compiled.switches import Role
+from covenant_rules._engine.scoring.agreeable_points import always_agreeable
 from covenant_rules._engine.scoring.possible_points import points_from_figures
 from covenant_rules._frames.exact.arrays import Ints, Mask, narrowed
 from covenant_rules._frames.exact.inputs import Inputs
@@ -75,6 +76,12 @@ def suspect_points(group: RowGroup, key: str) -> Mask:
         if rows.any():
             inputs = _with_wider_limits(group, formula, are_agreed=are_agreed).filter(rows)
             suspects[rows] = are_impossible(points[rows], scale, formula, inputs)
+    if is_agreed.any():  # a bonus without a cap makes any number possible, but not agreeable
+        agreeable = always_agreeable(group.covenant, key)
+        if agreeable.low is not None:
+            suspects |= is_agreed & (points < ceil(agreeable.low * scale))
+        if agreeable.high is not None:
+            suspects |= is_agreed & (points > floor(agreeable.high * scale))
     if escapes_rounding(Fraction(1, scale), node, group.covenant):  # the finest points would
         suspects |= points % (scale // gcd(scale, 10**group.covenant.rounding.decimals)) != 0
     return is_filled & (suspects | group.ask(is_unused))

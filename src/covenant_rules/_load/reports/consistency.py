@@ -12,7 +12,9 @@ from covenant_rules._engine.compiled.bloc import Bloc, Report
 from covenant_rules._engine.compiled.covenant import Content, Covenant
 from covenant_rules._engine.compiled.roster import roster_of
 from covenant_rules._engine.compiled.switches import id_at_period
+from covenant_rules._engine.formula.interval import Interval
 from covenant_rules._engine.model.terms import Stage
+from covenant_rules._engine.scoring.agreeable_points import agreeable_points, always_agreeable
 from covenant_rules._engine.scoring.evidence import UnitEvidence, evidence_of
 from covenant_rules._engine.scoring.possible_points import limits_of_node, limits_of_stated
 from covenant_rules._load.reports.computed_values import check_bands, check_computed_values
@@ -25,6 +27,7 @@ from covenant_rules._load.reports.outliers import find_outliers
 from covenant_rules._load.tabular.cells import AGREED, NOT_APPLICABLE, STATED
 
 IMPOSSIBLE_POINTS = "E522"
+FAR_BEYOND_RULES = "E544"
 NO_BLOC = "E642"
 POINTS_BEYOND_RULES = "W645"
 UNUSED_FIGURES = "W646"
@@ -113,11 +116,9 @@ def _check_stated(evidence: UnitEvidence, locate: Locate) -> Iterator[Diagnostic
     for name, points in report.stated.items():  # a name is like `1.2`, or `1.2@h1` for one period
         if name.endswith(evidence.uncounted_period_suffixes):
             continue  # `_check_idle_periods` names these
-        # A meeting may overrule the figures, so agreed points are held only against the criterion's own limits.
         if name in report.agreed:
             key = f"{AGREED}:{name}"
-            code = POINTS_BEYOND_RULES
-            limits = limits_of_node(evidence, name)
+            code, limits = _limits_of_agreed(evidence, name)
         else:
             key = f"{STATED}:{name}"
             code = IMPOSSIBLE_POINTS
@@ -130,6 +131,19 @@ def _check_stated(evidence: UnitEvidence, locate: Locate) -> Iterator[Diagnostic
             at = locate(report.unit, report.stage, key)
             decimals = evidence.shared_covenant.rounding.decimals
             yield diagnostic(UNROUNDED_POINTS, at, node=name, unit=report.unit, decimals=decimals)
+
+
+def _limits_of_agreed(evidence: UnitEvidence, row: str) -> tuple[str, Interval]:
+    """Return the limits to hold the agreed points of a *row* against, after the code for points beyond them.
+
+    A meeting may overrule the figures, and gets only a warning beyond the rules. Far beyond them it is refused.
+    """
+    points = evidence.report.stated[row]
+    if not always_agreeable(evidence.shared_covenant, row).contains(points):
+        agreeable = agreeable_points(evidence, row)
+        if not agreeable.contains(points):
+            return FAR_BEYOND_RULES, agreeable
+    return POINTS_BEYOND_RULES, limits_of_node(evidence, row)
 
 
 def escapes_rounding(points: Fraction, node: str, covenant: Covenant) -> bool:

@@ -5,7 +5,8 @@
 3. A later entry is taken. Earlier stated points that it may change are set aside, and so is an earlier exemption.
 4. What remains is refused: a later change under agreed points, and a collision within one stage.
 
-Points count only in the periods in which a person has their post.
+Points count only in the periods in which a person has their post. Those for a whole year are also refused if the
+total does not follow them (`levelling.py`).
 `covers.py` says what points cover, and `history.py` which entry is later.
 """
 
@@ -37,6 +38,7 @@ from covenant_rules._engine.scoring.underlying_points import (
 )
 from covenant_rules._load.reports.covers import POINTS, Key, rows_over
 from covenant_rules._load.reports.history import Entries, History, with_entries
+from covenant_rules._load.reports.levelling import check_levelling
 from covenant_rules._load.tabular.cells import AGREED, NOT_APPLICABLE, STATED, WAIVER
 
 COLLISION = "E508"
@@ -132,6 +134,7 @@ class _Settler:
         if self.posts:
             for key in for_year:
                 self._keep_to_post(key)
+        self._check_points_for_year(for_year, covering)
         return self.result
 
     # Exemptions.
@@ -307,6 +310,54 @@ class _Settler:
             if is_owed and Key.of(key).row in rows_over(self.covenant, mark):
                 self._refuse(key, mark, at=key, help_key="jurors")
                 return
+
+    def _check_points_for_year(self, keys: Iterable[str], covering: Collection[str]) -> None:
+        """Check those points for the year that count in place of other entries, unless the report is refused anyway."""
+        if len(self.covenant.periods) > 1 and not self.result.refusals:
+            for key in keys:
+                if Key.of(key).row in covering or key in self.result.overruled.values():
+                    self._check_levelling(key)
+
+    def _check_levelling(self, key: str) -> None:
+        """Refuse points for the year if the total does not follow them."""
+        own_rows = [each for each in self.entries if self.result.narrowed.get(each, each) == key]
+        if not own_rows:
+            return
+        node = Key.of(key).name
+        content = self.parents.get(node)
+        # A subtotal that only confirms the points would hide what they do.
+        subtotals = [each for each in self._points_of(content) if self._confirms(each, as_counted)]
+        after = _without(self.entries, subtotals)
+        others = _without(after, own_rows)
+        # They do not count in a period that has other points, for the same part or for its content.
+        periods = [
+            period
+            for period in self._periods_of(key)
+            if not any(
+                has_row_for(others, f"{prefix}:{part}", period)
+                for prefix, part in product(POINTS, filter(None, (node, content)))
+            )
+        ]
+        if len(periods) < 2:  # noqa: PLR2004
+            return
+        written = self.history.as_of(len(self.history.steps))
+        replaced = {
+            other: written[other]
+            for other, by in self.result.overruled.items()
+            if by == key and other in written and Key.of(other).prefix in (*POINTS, WAIVER)
+        }
+        before = self._evidence(others | replaced)
+        error = check_levelling(
+            key, written[key], periods, before=before, after=self._evidence(after)
+        )
+        if error and not (key in self.entries and self._is_impossible(key)):
+            self.result.refusals.append((error, [key]))
+
+    def _points_of(self, node: str | None) -> list[str]:
+        """Return the keys of a node's points, for the year and for its periods."""
+        rows = [node, *(f"{node}{period.mark}" for period in self.covenant.periods)] if node else []
+        keys = (f"{prefix}:{row}" for row in rows for prefix in POINTS)
+        return [key for key in keys if key in self.entries]
 
     def _give_way(self, key: str, later: str) -> None:
         """Set stated points aside for a *later* entry. Only the meeting can say what its agreed points become."""

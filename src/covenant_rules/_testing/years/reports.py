@@ -9,6 +9,7 @@ from fractions import Fraction
 from covenant_rules._common.language import decimal_places
 from covenant_rules._engine.compiled.switches import id_at_period
 from covenant_rules._engine.formula.quantity import Quantity, Unit
+from covenant_rules._engine.scoring.agreeable_points import LEEWAY
 from covenant_rules._testing.samples import exact_value_text
 from covenant_rules._testing.years.covenant import nodes_of
 from covenant_rules._testing.years.drawing import DIVIDED_UNIT, REASON, Drawing
@@ -87,13 +88,27 @@ def _draw_decisions(
         if "not_applicable" in node and tape.one_in(3):
             yield report_row(unit, f"not_applicable:{name}", "yes", REASON)
         elif tape.one_in(12):
-            yield report_row(unit, f"agreed:{name}", tape.number(-1, 5), REASON)
+            most = LEEWAY * node["points"]
+            points = min(max(tape.number(-1, 5), -most), most)
+            if "@" in name or len(worked) == 1 or _weighs_periods_alike(covenant, node):
+                yield report_row(unit, f"agreed:{name}", Fraction(points), REASON)
         elif _takes_any_stated_points(node) and tape.one_in(3):
             yield report_row(unit, f"points:{name}", str(tape.below(int(node["points"]) + 1)))
         elif "graded" in node and tape.one_in(8):
             yield report_row(unit, f"self_score:{node['id']}", node["points"])
     for line in drawing.subset(drawing.penalties, once_in=5):
         yield report_row(unit, f"waiver:{id_at_period(line, tape.of(periods))}", "Hội đồng", REASON)
+
+
+def _weighs_periods_alike(covenant: Document, node: Document) -> bool:
+    """Say whether the points of *node* count alike in every period, so that any number for the year is accepted."""
+    around = [content for content in covenant["contents"] if node in nodes_of(content)]
+    for level in (covenant, *around):
+        if "limits" in level or level.get("combine", "sum") != "sum":
+            return False
+    if around and covenant["rounding"]["at"] == "content":
+        return False
+    return not any("rescale" in each.get("not_applicable", "") for each in nodes_of(covenant))
 
 
 def _without_collisions(decisions: Sequence[Row], covenant: Document) -> list[Row]:
