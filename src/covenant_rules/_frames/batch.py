@@ -86,7 +86,11 @@ from covenant_rules._load.readers.formats import SUFFIXES
 from covenant_rules._load.readers.xlsx_reader import with_workbook
 from covenant_rules._load.reports.consistency import NO_BLOC
 from covenant_rules._load.reports.likely_slips import SELF_SCORE_DIFFERS
-from covenant_rules._load.reports.special_rows import NO_REASON, SELF_SCORE_IS_NO_NUMBER
+from covenant_rules._load.reports.special_rows import (
+    NO_REASON,
+    REPORTED_TWICE,
+    SELF_SCORE_IS_NO_NUMBER,
+)
 from covenant_rules._load.tabular.cells import BLOC, DEFAULT_STAGE, MEASURE, SELF_SCORE, STAGE, UNIT
 from covenant_rules._load.tabular.grid import cell_text
 from covenant_rules._load.tabular.limits import MAX_CELLS
@@ -417,8 +421,8 @@ def _rereading_may_help(request: Request, source: Source, bad: Sequence[BadCell]
         return True
     # A column may be wrong in every row, so the first rows are tried alone. They mostly decide.
     first_rows = set(sorted(rows_to_retry)[:ROWS_OF_FIRST_TRIAL])
-    # A later unit may still be saved, unless only its figures are wrong, or its note is blank.
-    hopeless_codes = (*certain, *OTHER_FIGURE_ERRORS, NO_REASON)
+    # A later unit may still be saved, unless only its figures are wrong or repeated, or its note is blank.
+    hopeless_codes = (*certain, *OTHER_FIGURE_ERRORS, REPORTED_TWICE, NO_REASON)
     hopeful_rows = {cell.at for cell in bad if cell.found.code not in hopeless_codes}
     later_rows = (rows_to_retry - first_rows) & hopeful_rows
     refused_before = Counter(cell.at for cell in bad)

@@ -16,7 +16,7 @@ from covenant_rules._frames.exact.integers import times
 from covenant_rules._frames.reading.cells import Cells, Finding
 from covenant_rules._frames.reading.names import ColumnMeaning, Kind
 from covenant_rules._frames.reading.sources import ROW, Source, as_text
-from covenant_rules._load.reports.special_rows import NO_REASON, REPORTED_TWICE
+from covenant_rules._load.reports.special_rows import NO_REASON, both_kinds_of_points
 from covenant_rules._load.tabular.cells import NOTE, UNIT
 from covenant_rules._load.tabular.grid import cell_text
 
@@ -96,4 +96,4 @@ def _given_twice(written: pl.DataFrame, position: int, *columns: str) -> Finding
         return _rows_of(written, column)[position], written.get_column_index(column)
 
     later = max(columns, key=place)
-    return position, later, diagnostic(REPORTED_TWICE, unit=written[UNIT][position], measure=later)
+    return position, later, both_kinds_of_points(written[UNIT][position], later)

@@ -37,6 +37,7 @@ from covenant_rules._engine.scoring.underlying_points import (
     points_in_period,
 )
 from covenant_rules._load.reports.covers import POINTS, Key, rows_over
+from covenant_rules._load.reports.entry_index import EntryIndex
 from covenant_rules._load.reports.history import Entries, History, with_entries
 from covenant_rules._load.reports.levelling import check_levelling
 from covenant_rules._load.tabular.cells import AGREED, NOT_APPLICABLE, STATED, WAIVER
@@ -106,6 +107,14 @@ class _Settler:
             for criterion in content.criteria
         }
         self.result = Settlement()
+        marked = (Key.of(key).row for key in self.ages if key.startswith(f"{NOT_APPLICABLE}:"))
+        exempt = self._with_contents([*marked, *self.posts, *evidence.participation.lapsed])
+        self.index = EntryIndex(self.covenant, self.ages, exempt)
+
+    def _with_contents(self, rows: Iterable[str]) -> set[str]:
+        """Return the contents and criteria that *rows* name, and the contents around those criteria."""
+        nodes = {row.partition("@")[0] for row in rows}
+        return nodes | {self.parents[node] for node in nodes & self.parents.keys()}
 
     def settle(self) -> Settlement:
         """Settle exemptions, and then points from the inside out: a criterion's period first, a content's year last."""
@@ -122,9 +131,10 @@ class _Settler:
             for key in for_year:
                 self._settle_year_and_periods(key)
         # Most points cover nothing, and a person may have hundreds.
-        covering = set().union(*(rows_over(self.covenant, key) for key in self.ages))
-        has_exemptions = bool(self.posts or self.original.participation.lapsed)
-        rows = [row for row in report.stated if row in covering or has_exemptions]
+        exempt = self._with_contents(self.posts | self.original.participation.lapsed)
+        rows = [
+            row for row in report.stated if self.index.under(row) or row.partition("@")[0] in exempt
+        ]
         rows.sort(key=lambda row: (row.partition("@")[0] not in self.parents, "@" not in row))
         for row in rows:
             self._settle_points(f"{AGREED if row in report.agreed else STATED}:{row}")
@@ -134,7 +144,7 @@ class _Settler:
         if self.posts:
             for key in for_year:
                 self._keep_to_post(key)
-        self._check_points_for_year(for_year, covering)
+        self._check_points_for_year(for_year)
         return self.result
 
     # Exemptions.
@@ -311,11 +321,11 @@ class _Settler:
                 self._refuse(key, mark, at=key, help_key="jurors")
                 return
 
-    def _check_points_for_year(self, keys: Iterable[str], covering: Collection[str]) -> None:
+    def _check_points_for_year(self, keys: Iterable[str]) -> None:
         """Check those points for the year that count in place of other entries, unless the report is refused anyway."""
         if len(self.covenant.periods) > 1 and not self.result.refusals:
             for key in keys:
-                if Key.of(key).row in covering or key in self.result.overruled.values():
+                if self.index.under(Key.of(key).row) or key in self.result.overruled.values():
                     self._check_levelling(key)
 
     def _check_levelling(self, key: str) -> None:
@@ -403,14 +413,19 @@ class _Settler:
         if parts.period and has_year_row:  # which would count in their place
             return False
         periods = self._periods_of(key)
-        if lifted_exemptions(self._evidence(self.entries).participation, parts.name, periods):
+        entries = self._bearing_on(key, self.entries)
+        if lifted_exemptions(self._evidence(entries).participation, parts.name, periods):
             return True
         # Stated points must fit the figures, which a meeting has overruled here.
         if parts.prefix == STATED and any(Key.of(other).prefix == AGREED for other in decisions):
             return True
-        evidence = self._evidence(self._without_points(key, self.entries))
+        if hides_tie_breaker(self.covenant, parts.row):
+            return True
+        if len(periods) == 1:
+            return False
+        evidence = self._evidence(self._without_points(key, entries))
         by_period = {points_in_period(evidence, parts.name, each, as_counted) for each in periods}
-        return len(by_period) > 1 or hides_tie_breaker(self.covenant, parts.row)
+        return len(by_period) > 1
 
     def _collides(self, key: str, decision: str) -> bool:
         """Say whether points may have been entered without regard to a *decision* that they cover."""
@@ -427,7 +442,7 @@ class _Settler:
             return False
         if other.prefix == NOT_APPLICABLE:
             periods = self._shared_periods(key, decision)
-            participation = self._evidence(self.entries).participation
+            participation = self._evidence(self._bearing_on(key, self.entries)).participation
             if other.name in lifted_exemptions(participation, parts.name, periods):
                 return True
         points = self.entries[key]
@@ -526,13 +541,19 @@ class _Settler:
         parts = Key.of(key)
         if parts.prefix == AGREED:
             return False
-        limits = limits_of_stated(self._evidence(self.entries), parts.row)
+        evidence = self._evidence(self._bearing_on(key, self.entries))
+        limits = limits_of_stated(evidence, parts.row)
         return not limits.contains(self.entries[key])
 
     # What lies under a row.
 
     def _covered_by(self, row: str) -> list[str]:
-        return [key for key in self.entries if row in rows_over(self.covenant, key)]
+        return [key for key in self.index.under(row) if key in self.entries]
+
+    def _bearing_on(self, key: str, entries: Entries) -> Entries:
+        """Return those of *entries* that a trial of the points *key* needs."""
+        keys = self.index.bearing_on(Key.of(key).row)
+        return {other: entries[other] for other in keys if other in entries}
 
     def _is_decision(self, key: str) -> bool:
         """Say whether *key* is a waiver, an exemption or points, and not evidence such as a figure or its rejection."""
@@ -543,17 +564,17 @@ class _Settler:
     def _changes_under(self, key: str) -> list[str]:
         """Return the entries under some points that were made, changed or withdrawn after them."""
         rank = self._rank(key)
-        row = Key.of(key).row
-        later = [other for other, age in self.history.ages.items() if age > rank]
-        covered = [other for other in later if row in rows_over(self.covenant, other)]
+        ages = self.history.ages  # without the entries that were narrowed here
+        under = self.index.under(Key.of(key).row)
+        covered = [other for other in under if other in ages and ages[other] > rank]
         before = self.history.as_of(int(rank)) if covered else {}
         return [other for other in covered if self.entries.get(other) != before.get(other)]
 
     def _before(self, key: str, changes: Collection[str]) -> Entries:
         """Return the entries as they were when the points *key* were entered, as far as these lie over them."""
         then = self.history.as_of(int(self._rank(key)))
-        row = Key.of(key).row
-        covered = {k: value for k, value in then.items() if row in rows_over(self.covenant, k)}
+        under = self.index.under(Key.of(key).row)
+        covered = {other: then[other] for other in under if other in then}
         return _without(self.entries, changes) | covered
 
     def _rank(self, key: str) -> int | Fraction:
@@ -584,7 +605,8 @@ class _Settler:
         without: Collection[str] = (),
     ) -> Interval:
         """Return what the node of some points would get without them, in their periods."""
-        others = _without(self._without_points(key, entries or self.entries), without)
+        needed = self._bearing_on(key, entries or self.entries)
+        others = _without(self._without_points(key, needed), without)
         evidence = self._evidence(others)
         periods = self._periods_of(key)
         # The points may be all that makes a period count. A criterion gets nothing while its content is exempt.
@@ -635,6 +657,7 @@ class _Settler:
                 self.entries[narrower] = value
                 self.ages[narrower] = self.ages[key]
                 self.result.narrowed[narrower] = key
+                self.index.add(narrower)
 
     def _overrule(self, key: str, *, by: str, periods: Periods | None = None) -> None:
         """Let the entry *key* give way to another, in some *periods* or in all. It may have been narrowed before."""

@@ -22,10 +22,12 @@ from attrs import evolve, frozen
 from covenant_rules._common.diagnostics import (
     Diagnostic,
     NumberError,
+    Span,
     diagnostic,
     did_you_mean,
     unknown_name_diagnostic,
 )
+from covenant_rules._common.language import word
 from covenant_rules._common.stages import corrected_stages
 from covenant_rules._engine.compiled.bloc import Waiver, shared_covenant
 from covenant_rules._engine.compiled.covenant import Content, Criterion, Effect, Line
@@ -132,9 +134,7 @@ class SpecialRowReader:
         if prefix == AGREED and not cell.note:
             self.problems.append(diagnostic(NO_REASON, cell.value_span, node=name))
         elif name in draft.stated:  # it has both `points:` and `agreed:`
-            self.problems.append(
-                diagnostic(REPORTED_TWICE, cell.value_span, unit=draft.unit, measure=cell.measure)
-            )
+            self.problems.append(both_kinds_of_points(draft.unit, cell.measure, cell.value_span))
         elif node := self._node(cell, name):
             draft.stated[name] = parse_points(cell.value, node.points, decimal_mark)
             if prefix == AGREED:
@@ -273,3 +273,9 @@ class SpecialRowReader:
         if registration is None:
             return covenant.lines
         return shared_covenant(covenant, registration).lines
+
+
+def both_kinds_of_points(unit: str, key: str, span: Span | None = None) -> Diagnostic:
+    """Return the error of a unit that has both `points:` and `agreed:` for one part; *key* is the later of them."""
+    own_help = word("entered.both_kinds_help")
+    return diagnostic(REPORTED_TWICE, span, unit=unit, measure=key, own_help=own_help)
