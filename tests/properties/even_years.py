@@ -21,6 +21,8 @@ def with_even_results(year, tape):
     covenant["rounding"] = {"decimals": 2, "mode": "half_up", "at": "total"}
     covenant["measures"]["rate"] = RATE
     covenant["contents"] = [even_content(content, covenant["combine"], tape) for content in covenant["contents"]]
+    if covenant["combine"] == "mean":  # a mean of unequal contents must say what it comes to
+        covenant["scale"] = standard_points(covenant["contents"], "mean")
     nodes = list(nodes_of(covenant))
     covenant["ranking"]["tie_breakers"].insert(0, {"points": tape.of(nodes)["id"]})
     units = [
