@@ -10,8 +10,30 @@ from tests.properties.written_years import RESCALED, inside
 def scaled_size(act):
     """A cut of 2 in one of two equal periods, where 10 points make up for 5 others, has the size 2 / 2 * 15 / 10."""
     whole_year = act.year.reports(act.unit).values()
-    sizes = [weight(report.period) * _size_in_period(act, report) for report in act.reports if report.is_assessed]
+    reports = [report for report in act.reports if report.is_assessed]
+    if _is_over_periods_that_differ(act, reports):
+        return max(_size_over_periods(act, report) for report in reports)
+    sizes = [weight(report.period) * _size_in_period(act, report) for report in reports]
     return sum(sizes) / sum(weight(report.period) for report in whole_year if report.is_assessed)
+
+
+def _is_over_periods_that_differ(act, reports):
+    cards = [act.year.by_period[report.period.get("id", "")][act.unit].card for report in reports]
+    return len({card.score(act.part["id"]).points for card in cards}) > 1
+
+
+def _size_over_periods(act, report):
+    """One number for the year may be meant wholly for the period of *report*, as 10 is for months of 6 and 10.
+
+    Each month's content is then rounded anew, which may add up to a step.
+    """
+    *_, content, covenant = act.levels
+    size = abs(act.change)
+    if act.part is not content:
+        size *= _factor(act.part, content, report)
+        if covenant["rounding"]["at"] == "content":
+            size += Fraction(1, 10 ** int(covenant["rounding"]["decimals"]))
+    return size * _factor(content, covenant, report)
 
 
 def _size_in_period(act, report):
@@ -30,12 +52,6 @@ def _in_whole_steps(size, rounding):
     if rounding["mode"].startswith("half"):
         return (size // step + 1) * step
     return ceil(size / step) * step
-
-
-def is_rescaled(act, report):
-    """Say whether the whole covenant is scaled up for the unit's exemptions in one period."""
-    *_, content, covenant = act.levels
-    return _factor(content, covenant, report) > 1
 
 
 def _factor(part, above, report):

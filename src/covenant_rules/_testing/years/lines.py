@@ -156,8 +156,8 @@ def _unmistakable_percent(number: Fraction, high: Fraction) -> Fraction:
     """Return *number*, or another per cent up to *high* if it would be refused as a fraction or an amount."""
     if high > HUNDRED and not MIN_USUAL_PERCENT <= number <= MAX_USUAL_PERCENT:
         return Fraction(HUNDRED)
-    if high >= MIN_USUAL_PERCENT and 0 < number <= 1:
-        return Fraction(2)
+    if 0 < number <= 1 and (high >= MIN_USUAL_PERCENT or number * HUNDRED <= high):
+        return min(Fraction(2), high)
     return number
 
 
