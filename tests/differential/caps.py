@@ -4,30 +4,71 @@ from __future__ import annotations
 
 from fractions import Fraction
 from operator import mul
+from typing import NamedTuple
 
 from tests.differential.rule_formulas import ZERO
 
 FAR = Fraction(10**12)  # a cap that is not written
+UNLIMITED = {"bonus": FAR, "penalty": FAR, "high": FAR, "low": -FAR, "ceiling": FAR, "floor": -FAR}
+SCORES = ("points", "without_bonus", "without_penalty", "award")
+
+
+class Earned(NamedTuple):
+    """The four scores of "More about limits", then the bonus and penalty that a result shows."""
+
+    points: Fraction
+    without_bonus: Fraction
+    without_penalty: Fraction
+    award: Fraction
+    bonus: Fraction
+    penalty: Fraction
+
+    def with_each_score(self, change):
+        return self._replace(**{score: change(getattr(self, score)) for score in SCORES})
 
 
 def earned(award, bonus=ZERO, penalty=ZERO):
-    """Return the parts, then the points, and these without penalty and without bonus."""
-    return award, bonus, penalty, award + bonus - penalty, award + bonus, award - penalty
+    return Earned(
+        points=award + bonus - penalty,
+        without_bonus=award - penalty,
+        without_penalty=award + bonus,
+        award=award,
+        bonus=bonus,
+        penalty=penalty,
+    )
 
 
-def moved_to(entered, numbers):
+def moved_to(entered, part):
     """Return what the figures earn, cut or raised to the *entered* points. For 6 and a bonus of 3, 8 is 6 + 2."""
-    award, bonus, penalty, points, up, down = numbers
-    change = entered - points
+    change = entered - part.points
     if change < 0:
-        added = points - down  # the bonus, as far as it shows in rounded points
-        bonus, rest = max(ZERO, added + change), min(ZERO, added + change)
-        return award + rest, bonus, penalty, entered, up + change, down + rest
+        added_by_bonus = part.points - part.without_bonus
+        ordinary_change = min(ZERO, added_by_bonus + change)
+        return part._replace(
+            points=entered,
+            without_bonus=part.without_bonus + ordinary_change,
+            without_penalty=part.without_penalty + change,
+            award=part.award + ordinary_change,
+            bonus=max(ZERO, added_by_bonus + change),
+        )
     if change > 0:
-        taken = up - points
-        penalty, rest = max(ZERO, taken - change), max(ZERO, change - taken)
-        return award + rest, bonus, penalty, entered, up + rest, down + change
-    return numbers
+        taken_by_penalty = part.without_penalty - part.points
+        ordinary_change = max(ZERO, change - taken_by_penalty)
+        return part._replace(
+            points=entered,
+            without_bonus=part.without_bonus + change,
+            without_penalty=part.without_penalty + ordinary_change,
+            award=part.award + ordinary_change,
+            penalty=max(ZERO, taken_by_penalty - change),
+        )
+    return part
+
+
+def kept_around_award(part):
+    """Return *part* such that bonuses alone never lower its award, and penalties alone never raise it."""
+    return part._replace(
+        without_penalty=max(part.without_penalty, part.award), without_bonus=min(part.without_bonus, part.award)
+    )
 
 
 def caps_of(node):
@@ -35,40 +76,67 @@ def caps_of(node):
     return {key: Fraction(cap) for key, cap in {**limits, **limits.get("net", {})}.items() if key != "net"}
 
 
-def combined(how, parts):
-    """Put pairs of numbers and a weight together: added, their mean, or the best."""
-    if not parts:
-        return (ZERO,) * 6
-    if how == "best_of" or len(parts) == 1:
-        return max((numbers for numbers, _ in parts), key=lambda one: one[3])
-    columns = zip(*(numbers for numbers, _ in parts), strict=True)
+def added(parts):
+    return Earned(*map(sum, zip(earned(ZERO), *parts, strict=True)))
+
+
+def scaled(part, factor):
+    return Earned(*(factor * number for number in part))
+
+
+def combined(how, amounts):
+    """Put pairs of an amount and its weight together: added, their mean, or the largest."""
+    if not amounts:
+        return ZERO
+    values, weights = zip(*amounts, strict=True)
+    if how == "best_of":
+        return max(values)
     if how == "sum":
-        return tuple(map(sum, columns))
-    weights = [weight for _, weight in parts]
-    return tuple(sum(map(mul, column, weights)) / sum(weights) for column in columns)
+        return sum(values)
+    return sum(map(mul, values, weights)) / sum(weights)
 
 
-def both_combined(parts, how):
-    """Combine the exact and the rounded points of *parts*, each of which has these two and a weight."""
-    return [combined(how, [(earned(part[n]), Fraction(part[2])) for part in parts])[0] for n in (0, 1)]
+def shares_of(parts, all_weights):
+    """Add pairs of a part and its weight, each by its share of *all_weights*."""
+    return added(scaled(part, weight / all_weights) for part, weight in parts)
 
 
-def limited(numbers, node):
-    """Apply `limits`. A ceiling takes the bonus first, a floor forgives the penalty first."""
-    if "limits" not in node:
-        return numbers
-    award, bonus, penalty, points, up, down = numbers
-    caps = {"bonus": FAR, "penalty": FAR, "high": FAR, "low": -FAR, "ceiling": FAR, "floor": -FAR, **caps_of(node)}
-    points, up = min(points, down + caps["bonus"]), min(up, award + caps["bonus"])
-    points, down = max(points, up - caps["penalty"]), max(down, award - caps["penalty"])
-    bonus, penalty = min(bonus, caps["bonus"]), min(penalty, caps["penalty"])
-    points = max(min(points, award + caps["high"]), award + caps["low"])
-    bonus, up = min(bonus, penalty + caps["high"]), min(up, award + penalty + caps["high"])
-    penalty, down = min(penalty, bonus - caps["low"]), max(down, award - bonus + caps["low"])
-    points = max(min(points, caps["ceiling"]), caps["floor"])
-    up, down = min(up, caps["ceiling"] + penalty), min(down, caps["ceiling"])
-    over = max(ZERO, award + bonus - penalty - caps["ceiling"])
-    award, bonus = award - max(ZERO, over - bonus), max(ZERO, bonus - over)
-    up, down = max(up, caps["floor"]), max(down, caps["floor"] - bonus)
-    under = max(ZERO, caps["floor"] - (award + bonus - penalty))
-    return award + max(ZERO, under - penalty), bonus, max(ZERO, penalty - under), points, up, down
+def best_under(caps, parts):
+    """Return the first part that keeps the most points under the `bonus`, `penalty` and `net` of *caps*."""
+    choosing = {key: cap for key, cap in caps.items() if key not in ("floor", "ceiling")}
+    return max(parts, key=lambda part: limited(part, choosing).points, default=earned(ZERO))
+
+
+def limited(part, caps):
+    """Apply the `limits` of one part, as `caps_of` gives them, in the order of the manual's table."""
+    if not caps:
+        return part
+    caps = UNLIMITED | caps
+    part = _under_bonus_cap(part, caps["bonus"])
+    part = _under_penalty_cap(part, caps["penalty"])
+    part = _between(part, part.award + caps["low"], part.award + caps["high"])
+    return _between(part, caps["floor"], caps["ceiling"])
+
+
+def _under_bonus_cap(part, cap):
+    return part._replace(
+        points=min(part.points, part.without_bonus + cap),
+        without_penalty=min(part.without_penalty, part.award + cap),
+        bonus=min(part.bonus, cap),
+    )
+
+
+def _under_penalty_cap(part, cap):
+    return part._replace(
+        points=max(part.points, part.without_penalty - cap),
+        without_bonus=max(part.without_bonus, part.award - cap),
+        penalty=min(part.penalty, cap),
+    )
+
+
+def _between(part, lowest, highest):
+    """Stop each score at both ends. An excess comes off the bonus that is shown, and a shortfall off the penalty."""
+    shown = part.award + part.bonus - part.penalty
+    excess, shortfall = max(ZERO, shown - highest), max(ZERO, lowest - shown)
+    part = part._replace(bonus=max(ZERO, part.bonus - excess), penalty=max(ZERO, part.penalty - shortfall))
+    return part.with_each_score(lambda score: max(min(score, highest), lowest))

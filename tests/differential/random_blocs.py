@@ -11,7 +11,7 @@ from fractions import Fraction
 from tests.differential.dice import Dice
 from tests.differential.random_lines import Lines
 from tests.differential.random_sources import TWINS, Sources
-from tests.differential.shorthands import criteria_of, nested, single_lines, written_out
+from tests.differential.shorthands import criteria_of, effect, nested, single_lines, written_out
 
 HALVES = {"h1": {"from": "2026-01-01", "to": "2026-06-30"}, "h2": {"from": "2026-07-01", "to": "2026-12-31"}}
 
@@ -34,6 +34,45 @@ def words_in(value):
     return {value} if isinstance(value, str) else set()
 
 
+def add_parts_of_no_points(covenant, dice):
+    """Give some means a bonus or penalty of its own, with or without a weight.
+
+    With *dice* of its own, this leaves the rest of a seed's covenant as it is.
+    """
+    for content in covenant["contents"]:
+        if content["combine"] == "mean" and dice.chance(0.3):
+            content["criteria"] += parts_of_no_points(f"{content['id']}.", dice, bonus_or_penalty)
+    if covenant["combine"] == "mean" and dice.chance(0.3):
+        covenant["contents"] += parts_of_no_points("", dice, content_of_no_points)
+
+
+def parts_of_no_points(prefix, dice, draw_part):
+    names = [prefix + number for number in dice.of("7", "78")]
+    return [draw_part(name, dice) | dice.some(0.5, weight=dice.of(1, 2)) for name in names]
+
+
+def bonus_or_penalty(name, dice):
+    line = {dice.of("bonus", "penalty"): "core.per_case", "with": {"each": dice.of(0.25, 1)}, "from": {"count": "c"}}
+    return {"id": name, "title": name, "points": 0, "lines": [line], "when_invalid": dice.treatment()}
+
+
+def content_of_no_points(name, dice):
+    return {"id": name, "title": name, "points": 0, "combine": "sum", "criteria": [bonus_or_penalty(f"{name}.1", dice)]}
+
+
+def may_be_refused_as_best_of(content, sheet):
+    """Whether the total may cap the bonuses or penalties of a written-out content, or rescale without them (E352)."""
+    criteria, limits = content["criteria"], sheet.get("limits", {})
+    effects = {effect(line) for criterion in criteria for line in criterion["lines"]} & {"bonus", "penalty"}
+    if any("registered" in criterion for criterion in criteria):  # a unit may register any line
+        effects = {"bonus", "penalty"}
+    if len(criteria) < 2 or not effects:
+        return False
+    others = [other for other in sheet["contents"] if other is not content]
+    may_rescale = sheet["combine"] == "sum" and bool(words_in(others) & {"rescale", "rescale_sheet"})
+    return may_rescale or "net" in limits or bool(effects & limits.keys())
+
+
 class Writer:
     """Draws `covenant` and `registrations`."""
 
@@ -43,6 +82,7 @@ class Writer:
         self.lines = Lines(self.sources)
         self.criteria = []
         self.covenant = self.draw_covenant()
+        add_parts_of_no_points(self.covenant, Dice(f"{seed}: parts of no points"))
         self.covenant |= self.declared(self.covenant, {})
         self.sources.in_slot = True
         size = self.dice.randint(2, 4) + self.dice.uses("blocs")
@@ -51,6 +91,7 @@ class Writer:
         self.registrations = {"covenant": "random", **measures, "units": units}
         for unit in units:
             self.register_targets(unit)
+        self.replace_refused_best_of()
 
     @property
     def texts(self):
@@ -225,6 +266,13 @@ class Writer:
             clerk, leader = dice.sample(exemptible, 2)
             covenant["posts"] = {"clerk": [clerk], "leader": [leader]}
         return covenant
+
+    def replace_refused_best_of(self):
+        """Take the mean where `best_of` may be refused. Both have the same criteria, so nothing is drawn again."""
+        sheet = self.sheet_of({})
+        for content, written in zip(self.covenant["contents"], sheet["contents"], strict=True):
+            if content["combine"] == "best_of" and may_be_refused_as_best_of(written, sheet):
+                content["combine"] = "mean"
 
     # The registrations
 

@@ -5,9 +5,21 @@ from __future__ import annotations
 from collections import Counter
 from copy import copy
 from fractions import Fraction
-from operator import add
+from typing import NamedTuple
 
-from tests.differential.caps import FAR, both_combined, caps_of, combined, earned, limited, moved_to
+from tests.differential.caps import (
+    FAR,
+    added,
+    best_under,
+    caps_of,
+    combined,
+    earned,
+    kept_around_award,
+    limited,
+    moved_to,
+    scaled,
+    shares_of,
+)
 from tests.differential.rule_formulas import ZERO, rounded
 from tests.differential.shorthands import EFFECTS, effect, group_kind, members
 
@@ -24,17 +36,66 @@ def is_sum(node):
 
 def share_factor(criterion, content):
     """Return what brings a criterion to the points of its mean, where those of the criteria do not average to these."""
-    parts = [(earned(Fraction(one["points"])), weight(one)) for one in content["criteria"] if Fraction(one["points"])]
+    parts = [(Fraction(one["points"]), weight(one)) for one in content["criteria"] if Fraction(one["points"])]
     own, whole = Fraction(criterion["points"]), Fraction(content["points"])
-    if content.get("combine") != "mean" or not own or combined("mean", parts)[0] == whole:
+    if content.get("combine") != "mean" or not own or combined("mean", parts) == whole:
         return 1
     return whole / own
 
 
+def caps_within(node):
+    """Return the keys of the caps on a part and on the criteria in it."""
+    return {key for part in (node, *node.get("criteria", [])) for key in caps_of(part)}
+
+
 def mean_beside(parts, leftovers):
-    """Return the mean of *parts*, plus what *leftovers* without standard points give by their share of all weights."""
-    beside_zeros = leftovers + [(earned(ZERO), part_weight) for _, part_weight in parts]
-    return tuple(map(add, combined("mean", parts), combined("mean", beside_zeros)))
+    """Return the mean of *parts*, plus *leftovers*, which take no place in its divisor.
+
+    Both are pairs of what is earned and its node. A part of 0 points that states no weight counts in full.
+    Any other leftover counts by its share of the weights.
+    """
+    in_full, by_share = [], []
+    for part, node in leftovers:
+        if Fraction(node["points"]) or "weight" in node:
+            by_share.append((part, weight(node)))
+        else:
+            in_full.append(part)
+    in_mean = [(part, weight(node)) for part, node in parts]
+    divisor = sum(part_weight for _, part_weight in in_mean)
+    all_weights = divisor + sum(part_weight for _, part_weight in by_share)
+    return added([shares_of(in_mean, divisor), shares_of(by_share, all_weights), *in_full])
+
+
+def mean_of_criteria(parts, content):
+    with_standard, leftovers = [], []
+    for part, criterion in parts:
+        if Fraction(criterion["points"]):
+            with_standard.append((scaled(part, share_factor(criterion, content)), criterion))
+        else:
+            leftovers.append((part, criterion))
+    return mean_beside(with_standard, leftovers)
+
+
+def rescaled_sum(parts, kept, made_up):
+    """Add *parts*, whose *kept* standard points make up for *made_up* others."""
+    total = added(part for part, _ in parts)
+    more = total.award * made_up / kept if kept else ZERO
+    return total.with_each_score(lambda score: score + more)
+
+
+class FullPoints(NamedTuple):
+    """The standard points of a line or criterion: exact, and rounded as if they were earned."""
+
+    exact: Fraction
+    as_earned: Fraction
+    weight: Fraction
+
+
+def full_points_combined(how, parts):
+    """Return the exact and the rounded points of some `FullPoints` together."""
+    exact = combined(how, [(part.exact, part.weight) for part in parts])
+    as_earned = combined(how, [(part.as_earned, part.weight) for part in parts])
+    return exact, as_earned
 
 
 class Scorecard:
@@ -67,8 +128,8 @@ class Scorecard:
         standard, cap = Fraction(line.get("points", standard)), Fraction(line.get("at_most", FAR))
         if members(line):
             in_force = filter(self.report.in_force, members(line))
-            parts = [(earned(self.line(member, standard, is_met)), weight(member)) for member in in_force]
-            return min(combined(group_kind(line), parts)[0], cap)
+            parts = [(self.line(member, standard, is_met), weight(member)) for member in in_force]
+            return min(combined(group_kind(line), parts), cap)
         self.errors.update(self.figures.errors(line))
         gaps = set()
         points = min(self.figures.ruled(line[effect(line)], line, standard, gaps), cap)
@@ -91,11 +152,14 @@ class Scorecard:
         how = self.sheet["rounding"]
         return rounded(points, how["decimals"], how["mode"]) if how["at"] == stage else points
 
-    def limited(self, numbers, node):
-        return limited(numbers, node)
+    def caps(self, node):
+        return caps_of(node)
+
+    def limited(self, part, node):
+        return limited(part, self.caps(node))
 
     def criterion(self, node):
-        """Return award, bonus and penalty of a criterion, within its limits."""
+        """Return what a criterion earns, within its limits."""
         standard = Fraction(node["points"])
         if not node["lines"]:
             is_zero = self.note_gaps({node["registered"]["unfilled"]})
@@ -112,8 +176,8 @@ class Scorecard:
 
         for kind in EFFECTS:
             same = [line for line in node["lines"] if effect(line) == kind and self.report.in_force(line)]
-            parts = [(earned(self.line(line, standard, is_met)), weight(line)) for line in same]
-            sums[kind] = combined(node.get("combine", "sum") if kind == "award" else "sum", parts)[0]
+            parts = [(self.line(line, standard, is_met), weight(line)) for line in same]
+            sums[kind] = combined(node.get("combine", "sum") if kind == "award" else "sum", parts)
         return self.limited(earned(sums["award"], sums["bonus"], sums["penalty"]), node)
 
     def exemption(self, node):
@@ -135,7 +199,7 @@ class Scorecard:
         return bool(emptying) and "drop" not in emptying
 
     def entered(self, node, stage):
-        """Return the numbers of a part with stated or agreed points. Its vetoes strike, but it waits for no figure."""
+        """Return what a part earns with stated or agreed points. Its vetoes strike, but it waits for no figure."""
         points = Fraction(self.report.stated(node))
         behind = copy(self)  # it shares the vetoes
         behind.got, behind.errors, behind.pending, behind.has_zero_gap = {}, set(), False, False
@@ -146,7 +210,10 @@ class Scorecard:
             lines = [line for criterion in node.get("criteria", [node]) for line in criterion["lines"]]
             self.is_division_unknown |= any(effect(line) != "award" for line in lines)
             return earned(points)
-        return by_figures if self.only_confirms(node, by_figures) else moved_to(points, by_figures)
+        if self.only_confirms(node, by_figures):
+            return by_figures
+        moved = moved_to(points, by_figures)
+        return kept_around_award(moved) if caps_within(node) & {"floor", "ceiling", "low", "high"} else moved
 
     def only_confirms(self, node, by_figures):
         """Whether agreed points repeat what a part shows, where they would hide the amounts that break ties."""
@@ -154,29 +221,29 @@ class Scorecard:
         agreed = report.values.get((report.unit, f"agreed:{node['id']}{report.suffix}"), "no")
         breakers = self.sheet["ranking"].get("tie_breakers", [])
         by_amounts = any(kind in breaker for breaker in breakers for kind in ("bonus", "penalty"))
-        is_cut = any(caps_of(part).keys() & {"floor", "ceiling"} for part in (node, *node.get("criteria", [])))
-        shown = by_figures[3], rounded(by_figures[3], how["decimals"], how["mode"])
+        is_cut = bool(caps_within(node) & {"floor", "ceiling"})
+        shown = by_figures.points, rounded(by_figures.points, how["decimals"], how["mode"])
         return by_amounts and is_cut and agreed != "no" and Fraction(agreed) in shown
 
     def by_figures(self, node, stage):
-        """Return what a part earns; its points are rounded with and without bonus and penalty."""
-        award, bonus, penalty, *sums = self.content(node) if stage == "content" else self.criterion(node)
-        return self.round(award, stage), bonus, penalty, *(self.round(points, stage) for points in sums)
+        """Return what a part earns, with each of its four scores rounded."""
+        part = self.content(node) if stage == "content" else self.criterion(node)
+        return part.with_each_score(lambda score: self.round(score, stage))
 
     def scored_parts(self, nodes, stage):
-        """Return the numbers and weight of each content or criterion that is not left out."""
+        """Return what each content or criterion earns, paired with its node, unless it is left out."""
         parts = []
         for node in nodes:
             exemption = self.exemption(node)
             if exemption:
-                numbers = self.exempt(node, exemption)
+                part = self.exempt(node, exemption)
             elif self.report.stated(node):
-                numbers = self.entered(node, stage)
+                part = self.entered(node, stage)
             else:
-                numbers = self.by_figures(node, stage)
-            self.note(node["id"], numbers)
+                part = self.by_figures(node, stage)
+            self.note(node["id"], part)
             if exemption not in LEFT_OUT:
-                parts.append((numbers, weight(node)))
+                parts.append((part, node))
         return parts
 
     def exempt(self, node, exemption):
@@ -195,19 +262,17 @@ class Scorecard:
         remaining, made_up = self.standards_in_the_whole(content)
         if made_up and caps_of(content).get("floor", ZERO) > remaining:
             content = content | {"limits": content["limits"] | {"floor": remaining}}
-        if content.get("combine") == "mean":
-            return self.limited(self.mean_of_criteria(content), content)
         parts = self.scored_parts(content["criteria"], "criterion")
-        return self.rescaled(content, parts, standards["kept"], standards["rescale"])
+        if is_sum(content):
+            together = rescaled_sum(parts, standards["kept"], standards["rescale"])
+        elif content["combine"] == "mean":
+            together = mean_of_criteria(parts, content)
+        else:
+            together = self.best(parts, content)
+        return self.limited(together, content)
 
-    def mean_of_criteria(self, content):
-        parts, leftovers = [], []
-        for criterion in content["criteria"]:
-            factor = share_factor(criterion, content)
-            for numbers, part_weight in self.scored_parts([criterion], "criterion"):
-                scaled = tuple(factor * number for number in numbers)
-                (parts if Fraction(criterion["points"]) else leftovers).append((scaled, part_weight))
-        return mean_beside(parts, leftovers)
+    def best(self, parts, node):
+        return best_under(self.caps(node), [part for part, _ in parts])
 
     def standards_in_the_whole(self, content):
         """Return the standard points that remain of a content, and those that the other contents make up for."""
@@ -228,7 +293,8 @@ class Scorecard:
         if not is_sum(self.sheet):
             return self.limited(self.mean_or_best(contents), self.sheet)
         kept, made_up = zip(*map(self.standards_in_the_whole, contents), strict=True)
-        return self.rescaled(self.sheet, self.scored_parts(contents, "content"), sum(kept), sum(made_up))
+        total = rescaled_sum(self.scored_parts(contents, "content"), sum(kept), sum(made_up))
+        return self.limited(total, self.sheet)
 
     def mean_or_best(self, contents):
         """Combine contents without those that are made up for, whose criteria of 0 points still count."""
@@ -244,15 +310,8 @@ class Scorecard:
             elif any(self.exemption(criterion) not in LEFT_OUT for criterion in content["criteria"]):
                 leftovers += scored
         if self.sheet["combine"] == "best_of":
-            return combined("best_of", parts + leftovers)
+            return self.best(parts + leftovers, self.sheet)
         return mean_beside(parts, leftovers)
-
-    def rescaled(self, node, parts, kept, made_up):
-        """Combine and cap *parts*. In a sum, their *kept* standard points make up for *made_up* others."""
-        how = node.get("combine", "sum")
-        award, bonus, penalty, *sums = combined(how, parts)
-        more = award * made_up / kept if how == "sum" and kept else ZERO
-        return self.limited((award + more, bonus, penalty, *(points + more for points in sums)), node)
 
     def full(self, node):
         """Return the standard points of an exempt part, rounded as if each of its lines had earned its own."""
@@ -262,32 +321,31 @@ class Scorecard:
             return standard
         if stage == "content":
             factors = [(one, share_factor(one, node)) for one in node["criteria"] if Fraction(one["points"])]
-            parts = [(by * Fraction(one["points"]), by * self.full(one), weight(one)) for one, by in factors]
+            parts = [FullPoints(by * Fraction(one["points"]), by * self.full(one), weight(one)) for one, by in factors]
         else:
             parts = [self.full_line(line, standard) for line in node["lines"] if effect(line) == "award"]
-        exact, as_earned = both_combined(parts, node.get("combine", "sum"))
+        exact, as_earned = full_points_combined(node.get("combine", "sum"), parts)
         return as_earned if at != stage and exact == standard else self.round(standard, at)
 
     def full_line(self, line, standard):
-        """Return the most of a scoring line or group, exact and rounded, and its weight."""
+        """Return the `FullPoints` of a scoring line or group."""
         cap = Fraction(line.get("at_most", FAR))
         if not members(line):
             most = min(Fraction(line.get("points", standard)), cap)
-            return most, self.round(most, "line"), line.get("weight", 1)
+            return FullPoints(most, self.round(most, "line"), weight(line))
         how = group_kind(line)
-        exact, as_earned = both_combined([self.full_line(one, standard) for one in members(line)], how)
-        return min(exact, cap), min(as_earned, cap), line.get("weight", 1)
+        exact, as_earned = full_points_combined(how, [self.full_line(one, standard) for one in members(line)])
+        return FullPoints(min(exact, cap), min(as_earned, cap), weight(line))
 
-    def note(self, name, numbers):
-        _, bonus, penalty, points, _, _ = numbers
-        for kind, value in ("points", points), ("bonus", bonus), ("penalty", penalty):
-            self.got[kind, name] = value
+    def note(self, name, part):
+        for kind in ("points", "bonus", "penalty"):
+            self.got[kind, name] = getattr(part, kind)
 
 
 class Uncut(Scorecard):
     """The scorecard whose bonus and penalty break ties: no floor, ceiling or `net` has cut them."""
 
-    def limited(self, numbers, node):
+    def caps(self, node):
         parts = node.get("contents", [node])
         criteria = [criterion for part in parts for criterion in part.get("criteria", [part])]
         effects = {effect(line) for criterion in criteria for line in criterion["lines"]}
@@ -297,7 +355,7 @@ class Uncut(Scorecard):
         dropped |= {"low"} if "bonus" in effects else set()
         if any(Fraction(part["points"]) for part in parts):
             dropped |= {"floor", "ceiling"}
-        return limited(numbers, {"limits": {key: cap for key, cap in caps_of(node).items() if key not in dropped}})
+        return {key: cap for key, cap in caps_of(node).items() if key not in dropped}
 
     def entered(self, node, stage):
         """Entered points hold only what the caps inside them have left, unless they only confirm it."""
@@ -314,9 +372,9 @@ class Flawless(Scorecard):
         return earned(Fraction(node["points"]))
 
     def content(self, content):
-        numbers = super().content(content)
+        part = super().content(content)
         if any(self.exemption(criterion) in LEFT_OUT for criterion in content["criteria"]):
-            return numbers
+            return part
         return earned(Fraction(content["points"]))  # even where the mean of its criteria is less
 
     def entered(self, node, stage):
@@ -325,8 +383,8 @@ class Flawless(Scorecard):
     def exempt(self, node, exemption):
         return earned(ZERO if exemption in LEFT_OUT else Fraction(node["points"]))
 
-    def limited(self, numbers, node):
-        return numbers
+    def caps(self, node):
+        return {}
 
     def round(self, points, stage):
         return points

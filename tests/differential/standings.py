@@ -6,7 +6,7 @@ from collections import defaultdict
 from fractions import Fraction
 from operator import mul
 
-from tests.differential.caps import combined, earned
+from tests.differential.caps import combined
 from tests.differential.rule_formulas import Level, rounded
 from tests.differential.scorecards import Flawless, Scorecard, Uncut, weight
 from tests.differential.shorthands import criteria_of
@@ -48,8 +48,8 @@ class Unit:
         contents = self.sheet["contents"]
         if name:
             return next(Fraction(node["points"]) for node in contents + criteria_of(self.sheet) if node["id"] == name)
-        parts = [(earned(Fraction(one["points"])), weight(one)) for one in contents if Fraction(one["points"])]
-        return combined(self.sheet.get("combine", "sum"), parts)[0]
+        parts = [(Fraction(one["points"]), weight(one)) for one in contents if Fraction(one["points"])]
+        return combined(self.sheet.get("combine", "sum"), parts)
 
     def content_around(self, name):
         contents = self.sheet["contents"]

@@ -21,7 +21,7 @@ DRAWS = 12
 
 
 def full_standard(covenant):
-    contents = covenant["contents"]
+    contents = [content for content in covenant["contents"] if Fraction(content["points"])]
     points = [Fraction(content["points"]) for content in contents]
     match covenant.get("combine", "sum"):
         case "sum":
