@@ -114,8 +114,10 @@ def limited(part, caps):
     caps = UNLIMITED | caps
     part = _under_bonus_cap(part, caps["bonus"])
     part = _under_penalty_cap(part, caps["penalty"])
-    part = _between(part, part.award + caps["low"], part.award + caps["high"])
-    return _between(part, caps["floor"], caps["ceiling"])
+    part = _at_most(part, part.award + caps["high"])
+    part = _at_least(part, part.award + caps["low"])
+    part = _at_most(part, caps["ceiling"])
+    return _at_least(part, caps["floor"])
 
 
 def _under_bonus_cap(part, cap):
@@ -134,9 +136,15 @@ def _under_penalty_cap(part, cap):
     )
 
 
-def _between(part, lowest, highest):
-    """Stop each score at both ends. An excess comes off the bonus that is shown, and a shortfall off the penalty."""
-    shown = part.award + part.bonus - part.penalty
-    excess, shortfall = max(ZERO, shown - highest), max(ZERO, lowest - shown)
-    part = part._replace(bonus=max(ZERO, part.bonus - excess), penalty=max(ZERO, part.penalty - shortfall))
-    return part.with_each_score(lambda score: max(min(score, highest), lowest))
+def _at_most(part, highest):
+    """Stop each score at *highest*. An excess comes off the bonus that is shown before it comes off the award."""
+    excess = max(ZERO, part.award + part.bonus - part.penalty - highest)
+    part = part._replace(bonus=max(ZERO, part.bonus - excess))
+    return part.with_each_score(lambda score: min(score, highest))
+
+
+def _at_least(part, lowest):
+    """Stop each score at *lowest*. A shortfall comes off the penalty that is shown before it raises the award."""
+    shortfall = max(ZERO, lowest - (part.award + part.bonus - part.penalty))
+    part = part._replace(penalty=max(ZERO, part.penalty - shortfall))
+    return part.with_each_score(lambda score: max(score, lowest))

@@ -103,9 +103,11 @@ class Scorecard:
 
     Under `line`, it also has the points of each line that counts.
     It knows no ranges, so it notes `is_division_unknown` where entered points lack a figure that may matter.
+    *figures* are those of its period, and *year* has those of all periods in which the unit is assessed.
     """
 
-    def __init__(self, figures):
+    def __init__(self, figures, year):
+        self.year = year
         self.figures, self.report, self.sheet = figures, figures.report, figures.report.sheet
         self.pending = self.unclassified = self.has_zero_gap = self.is_division_unknown = False
         self.got, self.errors, self.vetoes = {}, set(), set()
@@ -201,29 +203,47 @@ class Scorecard:
     def entered(self, node, stage):
         """Return what a part earns with stated or agreed points. Its vetoes strike, but it waits for no figure."""
         points = Fraction(self.report.stated(node))
-        behind = copy(self)  # it shares the vetoes
-        behind.got, behind.errors, behind.pending, behind.has_zero_gap = {}, set(), False, False
+        behind = self.scratch_card(self.figures, self.vetoes)
         by_figures = behind.by_figures(node, stage)
         self.is_division_unknown |= behind.is_division_unknown
         # Under entered points, a blank is missing even under `zero`.
-        if behind.pending or behind.errors or behind.has_zero_gap:
+        if behind.lacks_figures():
             lines = [line for criterion in node.get("criteria", [node]) for line in criterion["lines"]]
             self.is_division_unknown |= any(effect(line) != "award" for line in lines)
             return earned(points)
-        if self.only_confirms(node, by_figures):
+        if self.only_confirms(node, stage):
             return by_figures
         moved = moved_to(points, by_figures)
         return kept_around_award(moved) if caps_within(node) & {"floor", "ceiling", "low", "high"} else moved
 
-    def only_confirms(self, node, by_figures):
-        """Whether agreed points repeat what a part shows, where they would hide the amounts that break ties."""
+    def scratch_card(self, figures, vetoes):
+        """Return a card on which a part can be scored without noting its points or gaps on this one."""
+        card = copy(self)
+        card.figures, card.report, card.vetoes = figures, figures.report, vetoes
+        card.got, card.errors, card.pending, card.has_zero_gap = {}, set(), False, False
+        return card
+
+    def lacks_figures(self):
+        return self.pending or self.errors or self.has_zero_gap
+
+    def only_confirms(self, node, stage):
+        """Whether agreed points repeat what a part shows, where they would hide the amounts that break ties.
+
+        Points for the whole year repeat the mean of its periods.
+        """
         report, how = self.report, self.sheet["rounding"]
-        agreed = report.values.get((report.unit, f"agreed:{node['id']}{report.suffix}"), "no")
+        agreed = report.special(f"agreed:{node['id']}")
         breakers = self.sheet["ranking"].get("tie_breakers", [])
         by_amounts = any(kind in breaker for breaker in breakers for kind in ("bonus", "penalty"))
-        is_cut = bool(caps_within(node) & {"floor", "ceiling"})
-        shown = by_figures.points, rounded(by_figures.points, how["decimals"], how["mode"])
-        return by_amounts and is_cut and agreed != "no" and Fraction(agreed) in shown
+        if not (agreed and by_amounts and caps_within(node) & {"floor", "ceiling"}):
+            return False
+        is_for_this_period = (report.unit, f"agreed:{node['id']}{report.suffix}") in report.values
+        periods = [self.figures] if is_for_this_period else self.year
+        cards = [self.scratch_card(figures, set()) for figures in periods]
+        points = combined("mean", [(card.by_figures(node, stage).points, weight(card.report.period)) for card in cards])
+        if any(card.lacks_figures() for card in cards):
+            return False
+        return Fraction(agreed) in (points, rounded(points, how["decimals"], how["mode"]))
 
     def by_figures(self, node, stage):
         """Return what a part earns, with each of its four scores rounded."""
@@ -359,8 +379,8 @@ class Uncut(Scorecard):
 
     def entered(self, node, stage):
         """Entered points hold only what the caps inside them have left, unless they only confirm it."""
-        cut = Scorecard(self.figures)
-        if cut.only_confirms(node, cut.by_figures(node, stage)):
+        cut = Scorecard(self.figures, self.year)
+        if cut.only_confirms(node, stage):
             return self.by_figures(node, stage)
         return cut.entered(node, stage)
 

@@ -31,7 +31,8 @@ class Unit:
         self.periods = periods
         self.sheet, self.registration = periods[0].report.sheet, periods[0].report.registration
         self.name = self.registration["unit"]
-        self.cards = [Scorecard(figures) for figures in periods if figures.report.is_assessed]
+        assessed = [figures for figures in periods if figures.report.is_assessed]
+        self.cards = [Scorecard(figures, assessed) for figures in assessed]
         self.pending = any(card.pending for card in self.cards)
         self.errors = {code for card in self.cards for code in card.errors}
         self.vetoes = {name for card in self.cards for name in card.vetoes}
@@ -57,7 +58,7 @@ class Unit:
 
     def compared_points(self, name):
         """Return the points of a part out of its whole standard; if it is left out, by the part around it."""
-        applying = over_periods([Flawless(card.figures) for card in self.cards])["points", name]
+        applying = over_periods([Flawless(card.figures, card.year) for card in self.cards])["points", name]
         points, standard = self.got.get(("points", name), 0), self.standard(name)
         if applying:
             return points * standard / applying
@@ -81,7 +82,7 @@ class Unit:
             self.tie_gaps.add("stated")  # nobody knows the criteria behind a content's stated points
         if kind == "points":
             return self.compared_points(name)
-        return over_periods([Uncut(card.figures) for card in self.cards])[kind, name]
+        return over_periods([Uncut(card.figures, card.year) for card in self.cards])[kind, name]
 
     def order(self):
         """Return the numbers by which the unit is ranked, the smaller the better."""
