@@ -11,7 +11,8 @@ from fractions import Fraction
 from tests.differential.dice import Dice
 from tests.differential.random_lines import Lines
 from tests.differential.random_sources import TWINS, Sources
-from tests.differential.shorthands import criteria_of, effect, nested, single_lines, written_out
+from tests.differential.scorecards import possible_effects
+from tests.differential.shorthands import criteria_of, nested, single_lines, written_out
 
 HALVES = {"h1": {"from": "2026-01-01", "to": "2026-06-30"}, "h2": {"from": "2026-07-01", "to": "2026-12-31"}}
 
@@ -63,9 +64,7 @@ def content_of_no_points(name, dice):
 def may_be_refused_as_best_of(content, sheet):
     """Whether the total may cap the bonuses or penalties of a written-out content, or rescale without them (E352)."""
     criteria, limits = content["criteria"], sheet.get("limits", {})
-    effects = {effect(line) for criterion in criteria for line in criterion["lines"]} & {"bonus", "penalty"}
-    if any("registered" in criterion for criterion in criteria):  # a unit may register any line
-        effects = {"bonus", "penalty"}
+    effects = possible_effects(criteria) & {"bonus", "penalty"}
     if len(criteria) < 2 or not effects:
         return False
     others = [other for other in sheet["contents"] if other is not content]

@@ -48,6 +48,12 @@ def caps_within(node):
     return {key for part in (node, *node.get("criteria", [])) for key in caps_of(part)}
 
 
+def possible_effects(criteria):
+    if not all(criterion["lines"] for criterion in criteria):  # an empty slot may get any line
+        return set(EFFECTS)
+    return {effect(line) for criterion in criteria for line in criterion["lines"]}
+
+
 def mean_beside(parts, leftovers):
     """Return the mean of *parts*, plus *leftovers*, which take no place in its divisor.
 
@@ -208,8 +214,7 @@ class Scorecard:
         self.is_division_unknown |= behind.is_division_unknown
         # Under entered points, a blank is missing even under `zero`.
         if behind.lacks_figures():
-            lines = [line for criterion in node.get("criteria", [node]) for line in criterion["lines"]]
-            self.is_division_unknown |= any(effect(line) != "award" for line in lines)
+            self.is_division_unknown |= bool(possible_effects(node.get("criteria", [node])) - {"award"})
             return earned(points)
         if self.only_confirms(node, stage):
             return by_figures
@@ -227,17 +232,19 @@ class Scorecard:
         return self.pending or self.errors or self.has_zero_gap
 
     def only_confirms(self, node, stage):
-        """Whether agreed points repeat what a part shows, where they would hide the amounts that break ties.
+        """Whether agreed points repeat what a part shows, where they would hide something.
 
-        Points for the whole year repeat the mean of its periods.
+        Points for the whole year would hide those of each period. Others may hide the amounts that break ties.
         """
         report, how = self.report, self.sheet["rounding"]
         agreed = report.special(f"agreed:{node['id']}")
+        is_for_this_period = (report.unit, f"agreed:{node['id']}{report.suffix}") in report.values
         breakers = self.sheet["ranking"].get("tie_breakers", [])
         by_amounts = any(kind in breaker for breaker in breakers for kind in ("bonus", "penalty"))
-        if not (agreed and by_amounts and caps_within(node) & {"floor", "ceiling"}):
+        hides_amounts = by_amounts and caps_within(node) & {"floor", "ceiling"}
+        hides_periods = not is_for_this_period and len(self.year) > 1
+        if not agreed or not (hides_amounts or hides_periods):
             return False
-        is_for_this_period = (report.unit, f"agreed:{node['id']}{report.suffix}") in report.values
         periods = [self.figures] if is_for_this_period else self.year
         cards = [self.scratch_card(figures, set()) for figures in periods]
         points = combined("mean", [(card.by_figures(node, stage).points, weight(card.report.period)) for card in cards])
@@ -368,9 +375,7 @@ class Uncut(Scorecard):
     def caps(self, node):
         parts = node.get("contents", [node])
         criteria = [criterion for part in parts for criterion in part.get("criteria", [part])]
-        effects = {effect(line) for criterion in criteria for line in criterion["lines"]}
-        if not all(criterion["lines"] for criterion in criteria):  # an empty slot may get any line
-            effects = set(EFFECTS)
+        effects = possible_effects(criteria)
         dropped = {"high"} if "penalty" in effects else set()
         dropped |= {"low"} if "bonus" in effects else set()
         if any(Fraction(part["points"]) for part in parts):
