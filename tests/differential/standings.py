@@ -6,7 +6,7 @@ from collections import defaultdict
 from fractions import Fraction
 from operator import mul
 
-from tests.differential.caps import combined, earned
+from tests.differential.caps import combined
 from tests.differential.rule_formulas import Level, rounded
 from tests.differential.scorecards import Flawless, Scorecard, Uncut, weight
 from tests.differential.shorthands import criteria_of
@@ -31,7 +31,8 @@ class Unit:
         self.periods = periods
         self.sheet, self.registration = periods[0].report.sheet, periods[0].report.registration
         self.name = self.registration["unit"]
-        self.cards = [Scorecard(figures) for figures in periods if figures.report.is_assessed]
+        assessed = [figures for figures in periods if figures.report.is_assessed]
+        self.cards = [Scorecard(figures, assessed) for figures in assessed]
         self.pending = any(card.pending for card in self.cards)
         self.errors = {code for card in self.cards for code in card.errors}
         self.vetoes = {name for card in self.cards for name in card.vetoes}
@@ -48,8 +49,8 @@ class Unit:
         contents = self.sheet["contents"]
         if name:
             return next(Fraction(node["points"]) for node in contents + criteria_of(self.sheet) if node["id"] == name)
-        parts = [(earned(Fraction(one["points"])), weight(one)) for one in contents if Fraction(one["points"])]
-        return combined(self.sheet.get("combine", "sum"), parts)[0]
+        parts = [(Fraction(one["points"]), weight(one)) for one in contents if Fraction(one["points"])]
+        return combined(self.sheet.get("combine", "sum"), parts)
 
     def content_around(self, name):
         contents = self.sheet["contents"]
@@ -57,7 +58,7 @@ class Unit:
 
     def compared_points(self, name):
         """Return the points of a part out of its whole standard; if it is left out, by the part around it."""
-        applying = over_periods([Flawless(card.figures) for card in self.cards])["points", name]
+        applying = over_periods([Flawless(card.figures, card.year) for card in self.cards])["points", name]
         points, standard = self.got.get(("points", name), 0), self.standard(name)
         if applying:
             return points * standard / applying
@@ -81,7 +82,7 @@ class Unit:
             self.tie_gaps.add("stated")  # nobody knows the criteria behind a content's stated points
         if kind == "points":
             return self.compared_points(name)
-        return over_periods([Uncut(card.figures) for card in self.cards])[kind, name]
+        return over_periods([Uncut(card.figures, card.year) for card in self.cards])[kind, name]
 
     def order(self):
         """Return the numbers by which the unit is ranked, the smaller the better."""
