@@ -197,6 +197,24 @@ def test_a_column_that_is_wrong_in_every_row_is_tried_only_in_its_first_rows(slo
     assert slow_rows["by unit"] <= 200
 
 
+@pytest.mark.parametrize(
+    ("rows", "remedy"),
+    [
+        ([{"late": 1}, {"late": 2}], "keep one of the rows"),
+        ([{"points:1.1": 8, "agreed:1.1": 9, "note": "Hội nghị"}], "fill only one of"),
+    ],
+    ids=["each row twice", "both kinds of points"],
+)
+def test_repeated_cells_are_tried_only_in_their_first_rows(rows, remedy, slow_rows):
+    frame = pl.DataFrame([{"unit": unit["unit"], "rate": None} | row for row in rows for unit in UNITS])
+
+    scores = cr.score(late_reports(), frame)
+
+    assert [(cell.unit, cell.found.code) for cell in scores.bad] == [(unit["unit"], "E511") for unit in UNITS]
+    assert remedy in scores.bad[0].found.help("en")
+    assert slow_rows["by unit"] <= 200
+
+
 def test_a_unit_behind_many_wrong_rows_is_still_saved():
     rows = [row | {"late": "2%", "bloc": f"Cụm {number % 3}"} for number, row in enumerate(rates())]
     rows += [{"unit": "last", "bloc": "Cụm 1", "late": "1"}, {"unit": "last", "rate": "50"}]

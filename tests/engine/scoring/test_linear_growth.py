@@ -294,6 +294,38 @@ def test_the_bytes_of_a_concluded_year_grow_linearly(tmp_path):
     assert peak(20 * SMALL) <= MOST_GROWTH * peak(2 * SMALL)
 
 
+@pytest.mark.parametrize("beside", ["a post", "figures", "subtotals"])
+def test_settling_grows_with_a_persons_entries(beside):
+    def cost(size):
+        def graded(name):
+            return criterion(name, points=5, graded=1, not_applicable="drop")
+
+        names = [[f"c{content}{row}" for row in "ab"] for content in range(size)]
+        contents = [
+            {"id": f"k{number}", "title": "Việc", "points": 10, "criteria": list(map(graded, own))}
+            for number, own in enumerate(names)
+        ]
+        cells = {f"points:{name}": 4 for own in names for name in own}
+        terms = covenant(contents=contents, measures={}, periods=TWO_MONTHS)
+        person = {}
+        if beside == "a post":
+            terms["posts"] = {"clerk": ["c0a"], "leader": ["c0b"]}
+            contents[0]["points"] = 5
+            person = {"post": "clerk"}
+            del cells["points:c0b"]
+        elif beside == "figures":
+            cells |= {name: 4 for own in names for name in own}
+        else:
+            cells |= {f"points:{content['id']}": 8 for content in contents}
+        monthly = {f"{key}@{month['id']}": value for key, value in cells.items() for month in TWO_MONTHS}
+        year = parts({"a": monthly}, {"a": person})
+        bloc = cr.load(terms, **year | {"reports": None})
+        cr.with_frame(bloc, year["reports"])  # which builds the formulas
+        return sum(calls(lambda: cr.with_frame(bloc, year["reports"])).values())
+
+    assert cost(30) <= MOST_GROWTH * cost(3)
+
+
 def test_one_unit_costs_the_same_in_a_large_bloc():
     def cost(size):
         bloc = cr.load(covenant(), **parts({f"u{number}": {} for number in range(size)}))

@@ -18,6 +18,7 @@ from covenant_rules._engine.model.terms import Unknown
 from covenant_rules._engine.scoring.evaluation import Formulas
 from covenant_rules._engine.scoring.evidence import UnitEvidence
 from covenant_rules._engine.scoring.participation import criteria_under
+from covenant_rules._engine.scoring.shared_formula import shared_rows
 from covenant_rules._engine.scoring.whole import ANY_SILENT, build_whole_formula
 
 # Says whether a line is taken to give nothing in a period, for lack of a figure.
@@ -62,7 +63,7 @@ def points_in_period(
     """Return the points of a node in one period, by the figures, decisions and points in *evidence*."""
     covenant = evidence.shared_covenant
     rows = _rows_inside(covenant, node, period) & evidence.participation.stated
-    formulas = _formulas(covenant, node, period, rows)
+    formulas = _formulas(covenant, node, period, shared_rows(covenant, rows))
     lines = evidence.participation.lines
     switches = {}
     for _place, name, role, key in formulas.other_variables:
