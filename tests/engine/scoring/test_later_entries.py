@@ -2,6 +2,8 @@
 
 import polars as pl
 import pytest
+from tests.frames.dirty_tables import ONLY_COLUMNS
+from tests.support.shortcuts import replaced
 
 import covenant_rules as cr
 from covenant_rules import model as m
@@ -199,3 +201,33 @@ def test_a_meeting_may_score_one_period_of_a_unit_that_is_exempt_from_everything
     assert ends(covenant, exempt) == (60, 60)
     with pytest.raises(cr.CovenantError, match="E508"):
         ends(covenant, exempt | {"agreed:a@h1": 60})
+
+
+def criterion_points(covenant, *stages):
+    """Return the year's points of `a` and `b`. A frame must give the same points for the line of `a`."""
+    card = cr.score(cr.load(covenant, reports=rows(*stages)), stage=STAGES[len(stages) - 1])["u"].card
+    with replaced(ONLY_COLUMNS):
+        table = cr.score(covenant, pl.DataFrame(rows(*stages)), stage=card.stage, ledger=True).table
+    assert table["line:a"][0] == card.lines["a"].exact
+    return tuple(card.score(name).points.exact for name in "ab")
+
+
+MONTHLY = {"points:a@h1": 50, "points:a@h2": 48, "points:b@h1": 40, "points:b@h2": 30}
+BY_FIGURES = {"a@h1": 100, "a@h2": 96, "rate@h1": 80, "rate@h2": 60, "late@h1": 0, "late@h2": 0}
+
+
+@pytest.mark.parametrize(
+    ("stages", "points"),
+    [
+        ([MONTHLY | {"points:1@h1": 90, "points:1@h2": 78}], (49, 35)),
+        ([MONTHLY | {"points:1@h1": 90, "points:1@h2": 78}, {"points:b@h2": 20}], (49, 30)),
+        ([MONTHLY | {"points:1@h1": 90}], (49, 35)),
+        ([MONTHLY | {"agreed:1@h1": 90}], (49, 35)),
+        ([BY_FIGURES | {"points:1@h1": 90}], (49, 35)),
+        ([BY_FIGURES | {"agreed:1@h1": 90}], (49, 35)),
+        ([BY_FIGURES | {"agreed:1@h1": 80}], (24, 15)),
+        ([MONTHLY | {"agreed:1@h1": 80}], (24, 15)),  # the meeting's 80 count in their place
+    ],
+)
+def test_a_subtotal_that_confirms_leaves_the_criteria_their_points(stages, points):
+    assert criterion_points(tasks(periods=HALVES), *stages) == points

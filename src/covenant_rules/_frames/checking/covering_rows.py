@@ -1,12 +1,14 @@
 """The rows whose entered points cover another cell, settled by the rule of `_load/reports/settling.py`.
 
-Columns only pick the rows for which the rule may do something. Points alone, and subtotals that add up, need nothing.
+Columns only pick the rows for which the rule may do something. Points alone need nothing. Nor do subtotals that add
+up, but for the removal of those that stand in only some periods, which columns do themselves.
 """
 
 from __future__ import annotations
 
 from collections import defaultdict
-from collections.abc import Iterable, Mapping, Sequence
+from collections.abc import Iterable, Iterator, Mapping, Sequence
+from contextlib import suppress
 from functools import cache
 from itertools import pairwise
 from typing import NamedTuple
@@ -16,14 +18,14 @@ import polars as pl
 
 from covenant_rules._common.diagnostics import SpecError
 from covenant_rules._common.memo import once_per_value
-from covenant_rules._engine.compiled.covenant import Covenant
+from covenant_rules._engine.compiled.covenant import Content, Covenant
 from covenant_rules._engine.formula.tree import Symbol
 from covenant_rules._engine.scoring.division import Division, division_of
 from covenant_rules._engine.scoring.evidence import evidence_of
 from covenant_rules._engine.scoring.lifted_exemptions import lifted_exemptions
 from covenant_rules._engine.scoring.participation import has_row_for
 from covenant_rules._frames.checking.checks import blocs_of_rows, filled_cells
-from covenant_rules._frames.checking.given_points import EARNED, are_impossible
+from covenant_rules._frames.checking.given_points import EARNED, are_impossible, are_known
 from covenant_rules._frames.exact.arrays import Mask
 from covenant_rules._frames.exact.plan import Plan
 from covenant_rules._frames.not_plain import NotPlainError
@@ -75,6 +77,10 @@ def settle_rows(
     refusals = []
     for group in groups:
         candidates = _candidates(group, meanings) | _corrected_rows(group, stages, meanings)
+        for key, rows_to_empty in _partial_subtotals(group, meanings):
+            positions = group.table[POSITION].filter(rows_to_empty & ~candidates)
+            for column in _columns_of(f"{Kind.STATED}:{key}") & meanings.keys():
+                removed[column].extend(positions)
         if not candidates.any():
             continue
         rows = blocs_of_rows(group.filter(candidates), registry, meanings, aggregates)
@@ -180,6 +186,52 @@ def _candidates(group: RowGroup, meanings: Mapping[str, ColumnMeaning]) -> Mask:
         must_add_up = group.entered.has_cell(key) & (~group.is_agreed(key) | subtotals[key])
         if must_add_up.any():
             rows |= must_add_up & _does_not_add_up(group, key)
+    return rows
+
+
+def _partial_subtotals(
+    group: RowGroup, meanings: Mapping[str, ColumnMeaning]
+) -> Iterator[tuple[str, Mask]]:
+    """Yield each content's `ID@PERIOD` with the rows in which it confirms figures, while another period has no points.
+
+    It would hide what those figures earn in the columns of lines. Over points alone it changes no column.
+    """
+    for key in group.entered.keys:
+        node, _, period = key.partition("@")
+        if not period or not isinstance(group.covenant.nodes[node], Content):
+            continue
+        lacks_a_period = np.zeros(len(group.table), bool)
+        for other in group.covenant.periods:
+            lacks_a_period |= _counts(group, other.id) & ~group.entered.has_points(
+                node + other.mark
+            )
+        rows = lacks_a_period & _counts(group, period) & group.entered.has_cell(key)
+        if rows.any():
+            rows &= _covers_a_figure(group, key, meanings)
+        if rows.any():
+            yield key, rows & _is_known(group, key) & ~_does_not_add_up(group, key)
+
+
+def _counts(group: RowGroup, period: str) -> Mask:
+    return group.ask(lambda situation: period in situation.evidence.participation.counted_periods)
+
+
+def _covers_a_figure(group: RowGroup, key: str, meanings: Mapping[str, ColumnMeaning]) -> Mask:
+    rows = np.zeros(len(group.table), bool)
+    for name, meaning in meanings.items():
+        if meaning.kind is Kind.MEASURE and key in rows_over(group.covenant, name):
+            rows |= _is_filled(group, meaning)
+    return rows
+
+
+def _is_known(group: RowGroup, key: str) -> Mask:
+    """Return the rows in which the points and figures under the subtotal *key* give one number."""
+    rows = np.zeros(len(group.table), bool)
+    for alike, keys in group.entered.by_points_inside(group.covenant, key, len(rows)):
+        formula = _plan_of_sum(division_of(group.covenant, keys, key))
+        with suppress(SpecError):  # some row has a figure between two bands
+            inputs = group.inputs(formula.symbols()).filter(alike)
+            rows[alike] = are_known(formula, inputs, int(alike.sum()))
     return rows
 
 

@@ -22,6 +22,7 @@ from covenant_rules._common.memo import once_per_row
 from covenant_rules._common.names import clean_name
 from covenant_rules._engine.compiled.covenant import Covenant, Criterion
 from covenant_rules._engine.compiled.switches import Role
+from covenant_rules._engine.formula.interval import Interval
 from covenant_rules._engine.scoring.agreeable_points import always_agreeable
 from covenant_rules._engine.scoring.possible_points import points_from_figures
 from covenant_rules._frames.exact.arrays import Ints, Mask, narrowed
@@ -89,11 +90,7 @@ def suspect_points(group: RowGroup, key: str) -> Mask:
 
 def are_impossible(points: Ints, scale: int, formula: Plan, inputs: Inputs) -> Mask:
     """Return the rows whose *points* their *inputs* cannot earn. Equal inputs get their limits once."""
-    columns = [cells for cells in inputs.table if cells.name != POSITION]
-    not_empty = [cells for cells in columns if cells.null_count() < len(cells)]
-    examples, example_of_row = distinct_rows(not_empty, len(points))
-    ends = formula.run(inputs.take(examples), {EARNED: None})
-    limits = list(starmap(cache(interval_of), ends.iter_rows()))
+    limits, example_of_row = _earned(formula, inputs, len(points))
     # Without a limit, one that no row passes serves.
     least, most = int(points.min()), int(points.max())
     lows = [least if each.low is None else ceil(each.low * scale) for each in limits]
@@ -101,6 +98,22 @@ def are_impossible(points: Ints, scale: int, formula: Plan, inputs: Inputs) -> M
     low, high = narrowed(np.array([lows, highs], object))
     impossible: Mask = (points < low[example_of_row]) | (points > high[example_of_row])
     return impossible
+
+
+def are_known(formula: Plan, inputs: Inputs, row_count: int) -> Mask:
+    """Return the rows whose *inputs* earn one number, and no range."""
+    limits, example_of_row = _earned(formula, inputs, row_count)
+    is_exact = np.array([each.exact is not None for each in limits], bool)
+    return is_exact[example_of_row]
+
+
+def _earned(formula: Plan, inputs: Inputs, row_count: int) -> tuple[list[Interval], Ints]:
+    """Return what each distinct row of *inputs* earns, and for every row the number of its like among these."""
+    columns = [cells for cells in inputs.table if cells.name != POSITION]
+    not_empty = [cells for cells in columns if cells.null_count() < len(cells)]
+    examples, example_of_row = distinct_rows(not_empty, row_count)
+    ends = formula.run(inputs.take(examples), {EARNED: None})
+    return list(starmap(cache(interval_of), ends.iter_rows())), example_of_row
 
 
 def _with_wider_limits(group: RowGroup, formula: Plan, *, are_agreed: bool) -> Inputs:

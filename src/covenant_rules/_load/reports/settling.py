@@ -1,6 +1,7 @@
 """The rule that settles, before scoring, what holds where entered points cover another entry.
 
-1. Points that equal what lies under them only confirm it. They end no exemption, and level no periods.
+1. Points that equal what lies under them only confirm it. They end no exemption, level no periods, and hide no
+   criterion's points in some of its periods.
 2. Points that are later than the covered entry count as written.
 3. A later entry is taken. Earlier stated points that it may change are set aside, and so is an earlier exemption.
 4. What remains is refused: a later change under agreed points, and a collision within one stage.
@@ -20,6 +21,7 @@ from attrs import define, field
 
 from covenant_rules._common.diagnostics import Diagnostic, diagnostic
 from covenant_rules._common.language import word
+from covenant_rules._common.semantics import undone
 from covenant_rules._engine.compiled.covenant import Content, Covenant, Line
 from covenant_rules._engine.compiled.switches import id_at_period
 from covenant_rules._engine.formula.interval import Interval
@@ -138,6 +140,7 @@ class _Settler:
         rows.sort(key=lambda row: (row.partition("@")[0] not in self.parents, "@" not in row))
         for row in rows:
             self._settle_points(f"{AGREED if row in report.agreed else STATED}:{row}")
+        self._remove_partial_subtotals()
         if self.covenant.jurors:
             for key in points:
                 self._check_jurors(key)
@@ -309,6 +312,23 @@ class _Settler:
         elif colliding:
             self._overrule_or_refuse(key, colliding)
 
+    def _remove_partial_subtotals(self) -> None:
+        """Remove a content's confirming points for single periods, unless it has points in all of them.
+
+        Criteria add nothing in the periods in which their content has points, and in the others they do. So with a
+        subtotal for only the first of two months, 50 and 48 would show as (0 + 48) / 2.
+        """
+        if undone("subtotals-hide-no-criteria"):
+            return
+        periods = self.original.participation.counted_periods
+        for content in self.covenant.contents:
+            if all(_has_points(self.entries, content.id, period) for period in periods):
+                continue
+            for key in self._points_of(content.id):
+                has_entries_under = self._periods_of(key) and self._covered_by(Key.of(key).row)
+                if has_entries_under and self._confirms(key, as_counted):
+                    self._remove(key)
+
     def _check_jurors(self, key: str) -> None:
         """Refuse a unit's own points in place of marks that its jurors have yet to give."""
         is_own = key in self.history.self_scored and Key.of(key).prefix == STATED
@@ -343,10 +363,7 @@ class _Settler:
         periods = [
             period
             for period in self._periods_of(key)
-            if not any(
-                has_row_for(others, f"{prefix}:{part}", period)
-                for prefix, part in product(POINTS, filter(None, (node, content)))
-            )
+            if not any(_has_points(others, part, period) for part in (node, content) if part)
         ]
         if len(periods) < 2:  # noqa: PLR2004
             return
@@ -679,6 +696,10 @@ class _Settler:
             own_help=word(f"entered.{help_key}_help"),
         )
         self.result.refusals.append((error, [at, cover if at == covered else covered]))
+
+
+def _has_points(entries: Entries, node: str, period: str | None) -> bool:
+    return any(has_row_for(entries, f"{prefix}:{node}", period) for prefix in POINTS)
 
 
 def _without(entries: Entries, keys: Collection[str]) -> Entries:
