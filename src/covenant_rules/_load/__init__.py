@@ -11,7 +11,8 @@ has `_compiler/` compile them. `loading_phases.py` then adds the results of othe
 - Other years: `links/`.
 
 `entries.py` turns what was typed into rows that a program can store, and `reports_csv.py` writes reports as a record
-holds them. `carrying.py` takes the answers of outdated forms over to today's rows.
+holds them. `applied_rules.py` lists a bloc's rules. `carrying.py` takes the answers of outdated forms over to
+today's rows.
 
 `next_year.py` starts the following year, with the other `next_` files. `conversion.py` turns the model into dicts or
 YAML and back, `json_schema.py` describes that YAML to editors, and `folder_search.py` finds many years in a folder.

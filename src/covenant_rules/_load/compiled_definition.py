@@ -31,7 +31,7 @@ from covenant_rules._engine.model import covenant as shapes
 from covenant_rules._engine.model.covenant import Registrations
 from covenant_rules._engine.rules.registry import Registry
 from covenant_rules._load.changed_files import file_fingerprint
-from covenant_rules._load.definition_cache import DefinitionCache, refresh_rules, size_of
+from covenant_rules._load.definition_cache import DefinitionCache, size_of
 from covenant_rules._load.moved_numbers import check_moved_in_file
 from covenant_rules._load.old_questions import take_old_questions
 from covenant_rules._load.year_files import AWARDS, COVENANT, REGISTRATIONS, Files
@@ -112,7 +112,6 @@ def recent_definition(
     files: Files, registry: Registry, diagnostics: list[Diagnostic]
 ) -> CompiledDefinition | None:
     """Return the compiled covenant and registrations, from the cache if the same texts were compiled lately."""
-    refresh_rules(registry)
     # A replay recomputes a record as its release did, so it must share no formulas with other loads.
     may_use_cache = not is_replay() and not stops_reading(diagnostics)
     key = _key_of_definition(files) if may_use_cache else None

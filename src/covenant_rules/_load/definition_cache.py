@@ -8,18 +8,15 @@ periods would take as much memory.
 from __future__ import annotations
 
 import os
-from collections.abc import Callable, Hashable, Iterator, Mapping
+from collections.abc import Callable, Hashable
 from threading import Lock
 from typing import Generic, TypeVar
 
 from attrs import define, field
 
-from covenant_rules._common.diagnostics import CovenantError
 from covenant_rules._compiler.documents.value_keys import value_key
-from covenant_rules._engine.rules.lazy import LazyRules, RuleReader
 from covenant_rules._engine.rules.loading import Plugin
-from covenant_rules._engine.rules.registry import CORE, Registry
-from covenant_rules._engine.rules.rule import Rule
+from covenant_rules._engine.rules.registry import Registry
 from covenant_rules._engine.rules.sector import LoadedSector
 
 MAX_DEFINITIONS = 64  # also the sum of their sizes; a province has about fifty blocs
@@ -43,7 +40,6 @@ class _Entry(Generic[Definition]):
     characters: int
     size: int
     is_reused: bool
-    revision: int
     attachment: object = None
 
     def drop(self) -> None:
@@ -54,7 +50,7 @@ class _Entry(Generic[Definition]):
     def holds_for(self, registry: Registry) -> bool:
         """Say whether compiling with *registry* would give this same definition."""
         # Registries are equal if their plugins have the same names and versions, whatever these hold.
-        if self.registry != registry or self.revision != _revision(self.registry):
+        if self.registry != registry:
             return False
         return all(map(_supplies_the_same, self.registry.plugins, registry.plugins))
 
@@ -116,9 +112,7 @@ class DefinitionCache(Generic[Definition]):
             entries = self._entries
             # If the key is still there, this is its second use. The caller's `get` has then moved it to the end.
             is_reused = (key, registry) in entries
-            entries[key, registry] = _Entry(
-                definition, registry, characters, size, is_reused, _revision(registry)
-            )
+            entries[key, registry] = _Entry(definition, registry, characters, size, is_reused)
             if len(entries) > MAX_DEFINITIONS:
                 self._drop_newcomers()
             # Then drop whole entries, the longest unused first, until both limits are kept.
@@ -164,23 +158,6 @@ def size_of(lines: int, periods: int) -> int:
     return 1 + further_periods * max(lines, USUAL_LINES) // USUAL_LINES
 
 
-def refresh_rules(registry: Registry) -> None:
-    """Read those rules again whose numbers come from outside, as from a database; a change outdates the cache."""
-    for reader in _readers(registry):
-        reader.refresh()
-
-
-def _revision(registry: Registry) -> int:
-    return sum(reader.revision for reader in _readers(registry))
-
-
-def _readers(registry: Registry) -> Iterator[RuleReader]:
-    for plugin in registry.plugins:
-        sector = plugin.outcome.sector if plugin.sector != CORE and _was_loaded(plugin) else None
-        if sector is not None and isinstance(sector.editions, LazyRules):
-            yield from sector.editions.readers.values()
-
-
 def _supplies_the_same(earlier: Plugin, plugin: Plugin) -> bool:
     """Say whether *plugin* can stand in for an *earlier* one of the same name and version."""
     # A plugin that was never loaded gave the definition nothing.
@@ -190,7 +167,7 @@ def _supplies_the_same(earlier: Plugin, plugin: Plugin) -> bool:
     new = plugin.outcome.sector
     if old is None or new is None:  # one did not load, so both must have failed alike
         return earlier.outcome == plugin.outcome
-    return old is new or _is_same_sector(old, new)
+    return new.can_stand_in_for(old) or _is_same_sector(old, new)
 
 
 def _was_loaded(plugin: Plugin) -> bool:
@@ -204,7 +181,7 @@ def _was_loaded(plugin: Plugin) -> bool:
 
 def _is_same_sector(old: LoadedSector, new: LoadedSector) -> bool:
     """Compare two loadings of a sector; a program's own is loaded anew for every registry."""
-    if not _are_same_rules(old.rules, new.rules) or not _are_same_rules(old.editions, new.editions):
+    if not new.gives_the_rules_of(old):
         return False
     key = _key_without_rules(old)
     return key is not None and key == _key_without_rules(new)
@@ -212,11 +189,3 @@ def _is_same_sector(old: LoadedSector, new: LoadedSector) -> bool:
 
 def _key_without_rules(sector: LoadedSector) -> Hashable | None:
     return value_key((sector.title, sector.until, sector.measures, sector.profiles, sector.ready))
-
-
-def _are_same_rules(old: Mapping[str, Rule], new: Mapping[str, Rule]) -> bool:
-    """Say whether both have the very same rule objects, under the same names and in the same order."""
-    try:
-        return list(old) == list(new) and all(old[name] is new[name] for name in old)
-    except CovenantError:  # a faulty rule of a lazy sector, which only its users are told of
-        return False

@@ -22,7 +22,7 @@ from covenant_rules._common.frozen import FrozenDict
 from covenant_rules._common.language import Text
 from covenant_rules._compiler.documents.yaml_parser import MAX_UNIT_VALUES, parse_yaml
 from covenant_rules._engine.compiled.bloc import Bloc
-from covenant_rules._engine.compiled.covenant import rules_of
+from covenant_rules._load.applied_rules import applied_rules
 from covenant_rules._engine.formula.quantity import Measure, Quantity
 from covenant_rules._engine.formula.reading import EVERY, Parameter, Reading, Yield
 from covenant_rules._engine.formula.tree import symbols
@@ -84,15 +84,6 @@ class _StoredSector:
     ready: tuple[Ready, ...] = ()
 
 
-def applied_rules(bloc: Bloc) -> dict[str, Rule]:
-    """Return the rules of the covenant and of what units registered, by `sector.rule@edition`."""
-    rules = list(rules_of(bloc.covenant))
-    for registration in bloc.registrations:
-        for filling in registration.slots.values():
-            rules.extend(line.rule for line in filling.lines)
-    return {edition_name(rule): rule for rule in rules}
-
-
 def needed_registry(bloc: Bloc, registry: Registry) -> Registry:
     """Return as much of *registry* as the texts of *bloc* need in order to load.
 
@@ -111,9 +102,7 @@ def needed_registry(bloc: Bloc, registry: Registry) -> Registry:
             continue
         prefix = f"{sector_id}."
         rules = [
-            _as_applied(rule, applied)
-            for name, rule in sector.editions.items()
-            if name in rule_names
+            _as_applied(name, sector, applied) for name in sector.editions if name in rule_names
         ]
         measures = [measure for name, measure in sector.measures.items() if name in measure_names]
         profiles = [
@@ -126,13 +115,18 @@ def needed_registry(bloc: Bloc, registry: Registry) -> Registry:
     return Registry(tuple(plugins))
 
 
-def _as_applied(installed: Rule, applied: Mapping[str, Rule]) -> Rule:
-    """Return the bloc's own copy of a rule if it has the same formula as the *installed* one, else the installed one.
+def _as_applied(name: str, sector: LoadedSector, applied: Mapping[str, Rule]) -> Rule:
+    """Return the bloc's own rule *name*, with the numbers that it read from outside when the bloc was loaded.
 
-    The bloc may have been loaded with another version or file of the plugin.
+    The bloc may have been loaded with another version or file of the plugin. If the installed *sector* then has
+    another formula, that one is returned, and the texts no longer load to this bloc.
     """
-    own = applied.get(edition_name(installed), installed)
-    return own if own.fingerprint == installed.fingerprint else installed
+    own = applied.get(name)
+    reader = sector.reader(name)
+    if own is not None and reader is not None and reader.is_reader_of(own):
+        return own
+    installed = sector.editions[name]
+    return own if own is not None and own.fingerprint == installed.fingerprint else installed
 
 
 def _rules_for_floors(bloc: Bloc, applied: Mapping[str, Rule], registry: Registry) -> Iterator[str]:

@@ -1,17 +1,29 @@
 """A rule that reads a number from outside its arguments scores with today's number."""
 
+import logging
+import os
 import sqlite3
+import sys
+from collections import defaultdict
+from concurrent.futures import ThreadPoolExecutor
 from contextlib import closing
-from types import SimpleNamespace
-from typing import Annotated
+from contextvars import ContextVar
+from dataclasses import dataclass
+from enum import Enum, StrEnum
+from threading import Barrier, local
+from types import MappingProxyType, SimpleNamespace
+from typing import Annotated, NamedTuple
+from unittest.mock import patch
 
 import pytest
 
 import covenant_rules as cr
+from covenant_rules._engine.rules import sector as sectors
 from covenant_rules.plugin import Number, Points, Quantity, Sector
 
 Count = Annotated[Number, Quantity("count", low=0, high=100)]
 EACH = 2
+LOG = logging.getLogger("office")
 
 
 def criterion_with(price):
@@ -31,13 +43,75 @@ def by_evaluate(criterion, registry):
     return cr.evaluate(criterion, {"late": 1}, registry=registry).points
 
 
-@pytest.fixture(params=["database", "global", "dict", "object"])
+def prices_behind_classes(table):
+    """Return functions that each read `table["each"]` through some code of a class."""
+
+    class Fault(Enum):
+        LATE = "each"
+
+        @property
+        def price(self):
+            return table[self.value]
+
+    class FaultText(StrEnum):
+        LATE = "each"
+
+        def price(self):
+            return table[self.value]
+
+    class Defaults(dict):
+        def __missing__(self, key):
+            return table[key]
+
+    class Row(NamedTuple):
+        key: str
+
+        def price(self):
+            return table[self.key]
+
+    class Prices:
+        @staticmethod
+        def each():
+            return table["each"]
+
+    @dataclass(frozen=True, slots=True)
+    class Frozen:
+        prices: dict
+
+    class Inherited(Prices):
+        pass
+
+    late, defaults, row, frozen, view = Fault.LATE, Defaults(), Row("each"), Frozen(table), MappingProxyType(table)
+    return {
+        "enum": lambda: Fault.LATE.price,
+        "member": lambda: late.price,
+        "enum of texts": lambda: FaultText.LATE.price(),
+        "missing key": lambda: defaults["each"],
+        "named tuple": lambda: row.price(),
+        "base class": lambda: Inherited.each(),
+        "frozen dataclass": lambda: frozen.prices["each"],
+        "read-only view": lambda: view["each"],
+    }
+
+
+SOURCES = ["database", "global", "dict", "object", "function", "class", "environment", "factory", "thread"]
+
+
+@pytest.fixture(params=[*SOURCES, *prices_behind_classes({})])
 def source(request, monkeypatch):
     """Yield a function that reads a price of 2, and one that raises it to 3."""
-    table, settings = {"each": 2}, SimpleNamespace(each=2)
+    table, settings, of_thread, variable = {"each": 2}, SimpleNamespace(each=2), local(), os.environ.get
+    lazily = defaultdict(lambda: 2)
+
+    class Config:
+        pass
+
+    def helper():
+        return getattr(helper, "each", 2)
+
     with closing(sqlite3.connect(":memory:")) as database:
         database.execute("create table price as select 2 as value")
-        yield {
+        sources = {
             "database": (
                 lambda: database.execute("select value from price").fetchone()[0],
                 lambda: database.execute("update price set value = 3"),
@@ -45,7 +119,15 @@ def source(request, monkeypatch):
             "global": (lambda: EACH, lambda: monkeypatch.setitem(globals(), "EACH", 3)),
             "dict": (lambda: table["each"], lambda: table.update(each=3)),
             "object": (lambda: settings.each, lambda: setattr(settings, "each", 3)),
-        }[request.param]
+            "function": (helper, lambda: setattr(helper, "each", 3)),
+            "class": (lambda: getattr(Config, "each", 2), lambda: setattr(Config, "each", 3)),
+            "environment": (lambda: int(variable("EACH", "2")), lambda: monkeypatch.setenv("EACH", "3")),
+            "factory": (lambda: lazily.default_factory(), lambda: setattr(lazily, "default_factory", lambda: 3)),
+            "thread": (lambda: getattr(of_thread, "each", 2), lambda: setattr(of_thread, "each", 3)),
+        }
+        for name, price in prices_behind_classes(table).items():
+            sources[name] = (price, lambda: table.update(each=3))
+        yield sources[request.param]
 
 
 @pytest.mark.parametrize("has_registry", [False, True])
@@ -70,3 +152,131 @@ def test_a_loaded_year_keeps_the_number_that_it_was_loaded_with(source):
     bloc = cr.load(cr.covenant_of("Fines", [criterion]), reports=[{"unit": "a", "c": 1}])
     raise_price()
     assert (by_load(criterion, None), cr.score(bloc)["a"].total) == (7, 8)
+
+
+def test_a_price_behind_the_level_that_a_rule_is_given_counts_at_the_next_call():
+    table = {"poor": 2, "good": 0}
+
+    class Grade(Enum):
+        poor = "poor"
+        good = "good"
+
+        @property
+        def fine(self):
+            return table[self.value]
+
+    def graded(grade: Annotated[Grade, Quantity("level", names=("poor", "good"))], /, *, points: Points) -> Points:
+        return max(points - grade.fine, 0)
+
+    rule = Sector("grades", vi="Loại", en="Grades").rule(vi="Loại", en="Grade")(graded)
+    criterion = cr.Criterion("c", "Files", 10, rule=rule)
+    assert cr.evaluate(criterion, {"grade": "poor"}).points == 8
+    table["poor"] = 3
+    assert cr.evaluate(criterion, {"grade": "poor"}).points == 7
+
+
+def test_a_year_is_recorded_with_its_own_number_whatever_was_loaded_since():
+    office = ContextVar("price", default=2)
+    criterion, sector = criterion_with(office.get)
+    registry = cr.Registry.of(sector)
+    north = cr.load(cr.covenant_of("Fines", [criterion]), reports=[{"unit": "a", "c": 1}])
+    office.set(5)
+    assert by_load(criterion, registry) == 5
+
+    kept = cr.record(north)
+    assert kept == cr.record(north, registry=registry)
+    assert cr.verify(kept).standings["a"].total == 8
+    with pytest.raises(cr.CovenantError, match="E712"):  # the rule that it is compared with now takes 5
+        cr.verify(kept, registry=registry)
+    office.set(2)
+    assert cr.verify(kept, registry=registry).standings["a"].total == 8
+
+
+def test_a_year_is_recorded_after_its_database_was_closed():
+    with closing(sqlite3.connect(":memory:")) as database:
+        criterion, _ = criterion_with(lambda: database.execute("select 2").fetchone()[0])
+        bloc = cr.load(cr.covenant_of("Fines", [criterion]), reports=[{"unit": "a", "c": 1}])
+
+    assert cr.verify(cr.record(bloc)).standings["a"].total == 8
+
+
+def test_a_ready_criterion_follows_the_number_of_its_rule():
+    table = {"each": 2}
+    criterion, sector = criterion_with(lambda: table["each"])
+    late = sector.measure("late", Quantity("count", low=0, high=100), vi="Trễ", en="Late")
+    lines = [{"award": criterion.rule, "from": {"late": late}}]
+    citation = cr.plugin.Citation("Quy chế thử", "Điều 1", read="text")
+    ready = sector.criterion("files", vi="Hồ sơ", en="Files", source=citation, lines=lines)
+    registry = cr.Registry.of(sector)
+
+    assert cr.evaluate(ready, {"late": 1}, points=10, registry=registry).points == 8
+    table["each"] = 3
+    assert cr.evaluate(ready, {"late": 1}, points=10, registry=registry).points == 7
+
+
+@dataclass(frozen=True)
+class Prices:
+    each: int
+
+
+class Fine(Enum):
+    LATE = 2
+
+
+PRICES = Prices(2)
+
+
+def logged_price():
+    LOG.debug("asked for the price")
+    logging.getLogger(__name__).debug("and again")
+    return 2
+
+
+@pytest.mark.parametrize(
+    "price",
+    [logged_price, lambda: PRICES.each, lambda: Fine.LATE.value, lambda: Prices(2).each],
+    ids=["logger", "dataclass", "enum", "new object"],
+)
+@pytest.mark.parametrize("points", [by_load, by_evaluate])
+def test_a_logger_or_a_constant_has_no_rule_traced_again(price, points):
+    criterion, _ = criterion_with(price)
+    assert points(criterion, None) == 8
+    with patch.object(sectors, "build_rule") as traced:
+        assert points(criterion, None) == 8
+    traced.assert_not_called()
+
+
+@pytest.fixture
+def quick_switches():
+    interval = sys.getswitchinterval()
+    sys.setswitchinterval(1e-4)
+    yield
+    sys.setswitchinterval(interval)
+
+
+@pytest.mark.slow
+@pytest.mark.usefixtures("quick_switches")
+def test_four_offices_in_threads_load_score_record_and_verify_with_their_own_prices():
+    office = local()
+    criterion, sector = criterion_with(lambda: office.database.execute("select value from price").fetchone()[0])
+    prices = [1, 2, 3, 5]
+    start = Barrier(len(prices))
+
+    def totals_of_one_round(registry):
+        try:
+            covenant = cr.covenant_of("Fines", [criterion])
+            bloc = cr.load(covenant, reports=[{"unit": "a", "c": 1}])
+            verified = cr.verify(cr.record(bloc), registry=registry)
+        except cr.CovenantError as error:
+            return {error.diagnostics[0].code}
+        return {cr.score(bloc)["a"].total, verified.standings["a"].total, by_evaluate(criterion, registry)}
+
+    def totals(price):
+        with closing(sqlite3.connect(":memory:")) as office.database:
+            office.database.execute("create table price as select ? as value", [price])
+            start.wait()
+            registry = cr.Registry.of(sector)
+            return set().union(*(totals_of_one_round(registry) for _ in range(200)))
+
+    with ThreadPoolExecutor(len(prices)) as pool:
+        assert list(pool.map(totals, prices)) == [{9}, {8}, {7}, {5}]

@@ -21,7 +21,7 @@ from covenant_rules._common.diagnostics import CovenantError, diagnostic
 from covenant_rules._common.frozen import FrozenDict
 from covenant_rules._engine.awards.conclude import Conclusions, conclude
 from covenant_rules._engine.awards.evaluate import State
-from covenant_rules._engine.rules.registry import Registry
+from covenant_rules._engine.rules.registry import Registry, registry_for
 from covenant_rules._engine.scoring.score import score
 from covenant_rules._explain.results.rows import card_row
 from covenant_rules._load.changed_files import FileHashes
@@ -102,7 +102,7 @@ def score_folder(
     folder: Folder, stage: str | None, registry: Registry | None = None
 ) -> ScoredFolder:
     """Return the rows of one folder, or why it has none, with all its diagnostics."""
-    return _rows_or_errors(folder, lambda: _score(folder, stage, registry or Registry.discover()))
+    return _rows_or_errors(folder, lambda: _score(folder, stage, registry_for(given=registry)))
 
 
 def score_for_table(folder: Folder, stage: str | None, run: UUID) -> ScoredFolder:

@@ -34,6 +34,7 @@ from covenant_rules._engine.rules.rule import POINTS_SETTING
 
 if TYPE_CHECKING:
     from covenant_rules._compiler.covenant.slot_rules import SlotRule
+    from covenant_rules._engine.rules.registry import Registry
     from covenant_rules._engine.rules.sector import LoadedSector
 
 MAX_WAYS = 64  # cached sets of settings for one ready criterion
@@ -202,6 +203,16 @@ class _Entry:
     lines: _CachedLines | None
     sectors: Mapping[str, LoadedSector | None]
 
+    def holds_for(self, registry: Registry) -> bool:
+        """Say whether compiling with *registry* would give the same lines."""
+        for name, earlier in self.sectors.items():
+            sector = registry.sector(name)
+            if sector is earlier:
+                continue
+            if sector is None or earlier is None or not sector.can_stand_in_for(earlier):
+                return False
+        return True
+
 
 def cached_lines(
     shape: Shape, criterion: shapes.Criterion | Criterion, path: PathKey, scope: LineScope
@@ -239,9 +250,7 @@ def _look_up_or_compile(
     cache = _ways(ready)
     entry = cache.get(key)
     # Compile if there is no entry, or if it was made with a registry that has other sectors under these names.
-    if entry is None or any(
-        use.scope.registry.sector(name) is not sector for name, sector in entry.sectors.items()
-    ):
+    if entry is None or not entry.holds_for(use.scope.registry):
         entry = _compile(use, ready, target_name)
         if entry is None:
             return None

@@ -1,4 +1,8 @@
-"""Rules that are read when they are first asked for: a covenant names a few of the hundreds installed."""
+"""Rules that are read when they are first asked for: a covenant names a few of the hundreds installed.
+
+A rule may take a number from outside, such as its office's price from a database. So each load has `LazyRules` of
+its own, which keep the rules as that load read them. All loads share only the `RuleReader`, which saves tracing.
+"""
 
 from __future__ import annotations
 
@@ -9,63 +13,71 @@ from attrs import define
 
 from covenant_rules._common.diagnostics import CovenantError
 from covenant_rules._common.frozen import FrozenDict
+from covenant_rules._engine.formula.tracer.copying import as_declared
 from covenant_rules._engine.rules.rule import Rule
 from covenant_rules._engine.rules.surroundings import Surroundings
 
 
 @define(eq=False)
 class RuleReader:
-    """Reads one rule at the first call, and remembers it.
+    """Makes the rule of one *function*. It traces that again only if something that it reads may have changed."""
 
-    Attributes:
-        revision: how often its formula has changed since, through something outside the function's arguments.
-    """
+    function: Callable[..., object]
+    _trace: Callable[[], Rule]
+    # One value, so that no thread sees the rule of one tracing beside the surroundings of another.
+    _latest: tuple[Rule, Surroundings] | None = None
 
-    _read: Callable[[], Rule]
-    _rule: Rule | None = None
-    _surroundings: Surroundings | None = None
-    revision: int = 0
-
-    def __call__(self) -> Rule:
-        """Return the rule."""
-        if self._rule is None:
-            self._rule = self._read_and_watch()
-        return self._rule
-
-    def refresh(self) -> None:
-        """Read the rule again if what it depends on may have changed. An equal rule leaves the old one in place."""
-        if self._rule is None or self._surroundings is None:
-            return
-        if not self._surroundings.may_have_changed():
-            return
-        try:
-            rule = self._read_and_watch()
-        except CovenantError:  # only a covenant that names it is told, when it asks
-            rule = None
-        if rule != self._rule:
-            self._rule = rule
-            self.revision += 1
-
-    def _read_and_watch(self) -> Rule:
-        rule = self._read()
-        self._surroundings = surroundings_of(rule)
+    def read(self) -> Rule:
+        """Return the rule as it is now, for this thread. An unchanged rule is the same object as last time."""
+        latest_rule = None
+        if self._latest is not None:
+            latest_rule, surroundings = self._latest
+            if not surroundings.may_have_changed():
+                return latest_rule
+        # They are noted first, so that a change during the tracing shows at the next call.
+        surroundings = Surroundings.of(self.function)
+        rule = self._trace()
+        if rule == latest_rule:
+            rule = latest_rule
+        self._latest = (rule, surroundings)
         return rule
 
+    @property
+    def was_read(self) -> bool:
+        """Whether it has ever given a sound rule."""
+        return self._latest is not None
 
-def surroundings_of(rule: Rule) -> Surroundings | None:
-    """Return what *rule* depends on besides its arguments; None if there is nothing."""
-    surroundings = None if rule.function is None else Surroundings.of(rule.function)
-    return surroundings if surroundings and surroundings.can_change else None
+    def still_gives(self, rule: Rule) -> bool:
+        """Say whether reading it now gives this very *rule*."""
+        try:
+            return self.read() is rule
+        except CovenantError:  # the next load reports it, at the place that names the rule
+            return False
+
+    def is_reader_of(self, rule: Rule) -> bool:
+        """Say whether *rule* was made of this function, whatever numbers it read then."""
+        return rule.function is not None and as_declared(rule.function) is self.function
 
 
 class LazyRules(Mapping[str, Rule]):
-    """Rules by name, each of which is read when it is first asked for."""
+    """Rules by name, each of which is read when it is first asked for, and then stays as it is.
 
-    def __init__(self, readers: Mapping[str, RuleReader]) -> None:
+    A sector has two of these, by id and by edition, which share one dict of the rules that were *read*.
+    """
+
+    def __init__(self, readers: Mapping[str, RuleReader], read: dict[RuleReader, Rule]) -> None:
         self.readers = readers
+        self.read = read
 
     def __getitem__(self, name: str) -> Rule:
-        return self.readers[name]()
+        return self.rule_of(self.readers[name])
+
+    def rule_of(self, reader: RuleReader) -> Rule:
+        """Return the rule of *reader*, which is asked only once."""
+        return self.read.get(reader) or self.read.setdefault(reader, reader.read())
+
+    def __contains__(self, name: object) -> bool:
+        return name in self.readers
 
     def __iter__(self) -> Iterator[str]:
         return iter(self.readers)
@@ -76,3 +88,17 @@ class LazyRules(Mapping[str, Rule]):
     def __reduce__(self) -> tuple[Any, ...]:
         """Pickle the rules themselves."""
         return FrozenDict, (dict(self),)
+
+
+def are_same_rules(earlier: Mapping[str, Rule], rules: Mapping[str, Rule]) -> bool:
+    """Say whether *rules* has the names of *earlier*, and the very same objects for those that were read there."""
+    try:
+        if isinstance(earlier, LazyRules) and isinstance(rules, LazyRules):
+            if rules.readers is not earlier.readers and rules.readers != earlier.readers:
+                return False
+            # It is copied, since the thread that owns it may still add to it.
+            read = earlier.read.copy()
+            return all(rules.rule_of(reader) is rule for reader, rule in read.items())
+        return list(earlier) == list(rules) and all(earlier[name] is rules[name] for name in rules)
+    except CovenantError:  # only a covenant that names the faulty rule is told
+        return False

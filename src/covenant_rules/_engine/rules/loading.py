@@ -98,6 +98,16 @@ class Plugin:
             return self.outcome
         return self._run(partial(_sound_rules, sector))
 
+    def for_new_load(self) -> Plugin:
+        """Return a copy whose rules are read anew. The package is still imported only when it is needed."""
+        return evolve(self, read=self._outcome_for_new_load)
+
+    def _outcome_for_new_load(self) -> Outcome:
+        sector = self.outcome.sector
+        return (
+            self.outcome if sector is None else evolve(self.outcome, sector=sector.for_new_load())
+        )
+
     def _run(self, work: Callable[[], Outcome]) -> Outcome:
         if not self.quiet:
             return work()
@@ -298,7 +308,7 @@ def _load(claim: Claim) -> Outcome:
     # Covenants find a sector by its entry point's name, before anything is imported.
     if sector.id != claim.name:
         raise CovenantError(diagnostic("P146", package=package, sector=sector.id, entry=claim.name))
-    loaded = _load_sector_once(sector, claim.origin, lazy=sector.lazy)
+    loaded = _load_sector_once(sector, claim.origin, lazy=sector.lazy).for_new_load()
     return Outcome(PluginStatus.LOADED, loaded, committed=_committed(sector, claim.target))
 
 

@@ -312,14 +312,19 @@ def registry_for(*definitions: object, given: Registry | None = None) -> Registr
     """Return the registry for *definitions*, such as a covenant, which may give their rules as Python functions.
 
     Unless one is *given*, it holds the installed sectors and those of the functions, which replace their namesakes.
+    It serves one call, which owns its rules: a number that they take from outside is read anew, and then stays.
 
     Raises:
         RuleError: the name of such a function means another rule in that registry.
     """
     names = list(_declared_names(definitions))
-    registry = given or Registry.discover()
-    require_type(registry, Registry, "registry")
-    if given is None:
+    if given is not None:
+        require_type(given, Registry, "registry")
+        # The rules of `core` read nothing but their arguments, so all calls share them.
+        plugins = (each if each.sector == CORE else each.for_new_load() for each in given.plugins)
+        registry = Registry(tuple(plugins))
+    else:
+        registry = Registry.discover()
         # Add a function's own sector if it is not installed, or if the installed one has another rule by that name.
         installed = {plugin.sector for plugin in registry.plugins}
         own_sectors = {
@@ -344,6 +349,9 @@ def _has_conflicting_sector(registry: Registry, name: DeclaredName) -> bool:
         return False
     if name not in sector.editions:
         return True
+    reader = sector.reader(name)
+    if reader is not None and getattr(reader.function, DECLARED_AS, None) is name:
+        return False  # this needs no tracing, for which a rule may have to ask its database
     with suppress(CovenantError):  # a faulty rule is reported where the covenant names it
         registered = sector.editions[name]
         is_same_function = getattr(registered.function, DECLARED_AS, None) is name

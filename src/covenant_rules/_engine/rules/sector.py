@@ -14,7 +14,7 @@ from functools import partial
 from itertools import accumulate
 from typing import Any, ParamSpec, Self, TypeVar
 
-from attrs import field, frozen, has
+from attrs import evolve, field, frozen, has
 
 from covenant_rules._common.arguments import require_type
 from covenant_rules._common.diagnostics import CovenantError, Diagnostic, RuleError, diagnostic
@@ -30,10 +30,10 @@ from covenant_rules._engine.formula.quantity import (
     to_exact_number,
 )
 from covenant_rules._engine.formula.tracer.called_rules import DECLARED_AS
-from covenant_rules._engine.formula.tracer.copying import is_of_the_library
+from covenant_rules._engine.formula.tracer.copying import as_declared, is_of_the_library
 from covenant_rules._engine.formula.tracer.source import keep_source
 from covenant_rules._engine.rules.editions import bare_names, edition_name
-from covenant_rules._engine.rules.lazy import LazyRules, RuleReader
+from covenant_rules._engine.rules.lazy import LazyRules, RuleReader, are_same_rules
 from covenant_rules._engine.rules.ready import Citation, Kind, Ready, check_ready, day_text
 from covenant_rules._engine.rules.rule import Better, Origin, Rule, build_rule
 from covenant_rules._engine.rules.wholes import check_wholes
@@ -72,6 +72,7 @@ class RuleDraft:
 
     name: str
     edition: int
+    function: Callable[..., object]
     read: Callable[..., Rule]
     _readers: dict[tuple[str, Origin], RuleReader] = field(
         factory=dict, init=False, eq=False, repr=False
@@ -79,7 +80,7 @@ class RuleDraft:
 
     def reader(self, rule_id: str, origin: Origin) -> RuleReader:
         """Return the reader of the rule, which all registries that hold its sector share."""
-        new = RuleReader(partial(self.read, rule_id, origin=origin))
+        new = RuleReader(as_declared(self.function), partial(self.read, rule_id, origin=origin))
         return self._readers.setdefault((rule_id, origin), new)
 
 
@@ -245,7 +246,7 @@ class Sector:
             )
             # A trailing `_` lets a second edition, or a rule named like an import, have a function of its own.
             name = function.__name__.rstrip("_")
-            self.drafts.append(RuleDraft(name, edition, read))
+            self.drafts.append(RuleDraft(name, edition, function, read))
             _mark_as_rule(function, wrapper, DeclaredName(f"{self.id}.{name}@{edition}", self))
             return wrapper
 
@@ -505,6 +506,33 @@ class LoadedSector:
 
     __repr__ = brief_repr
 
+    def for_new_load(self) -> LoadedSector:
+        """Return a copy that reads each rule anew when it is first asked for, and shares that with nobody."""
+        if not (isinstance(self.rules, LazyRules) and isinstance(self.editions, LazyRules)):
+            return self  # it has only formulas, as from a record or a pickle
+        read: dict[RuleReader, Rule] = {}
+        rules = LazyRules(self.rules.readers, read)
+        return evolve(self, rules=rules, editions=LazyRules(self.editions.readers, read))
+
+    def reader(self, name: str) -> RuleReader | None:
+        """Return the reader of `sector.rule@edition`; None if there is no such rule, or only its formula."""
+        return self.editions.readers.get(name) if isinstance(self.editions, LazyRules) else None
+
+    def can_stand_in_for(self, earlier: LoadedSector) -> bool:
+        """Say whether both are copies of one loaded sector, and this one gives the rules that *earlier* gave."""
+        return self is earlier or (
+            self.measures is earlier.measures
+            and self.profiles is earlier.profiles
+            and self.ready is earlier.ready
+            and self.gives_the_rules_of(earlier)
+        )
+
+    def gives_the_rules_of(self, earlier: LoadedSector) -> bool:
+        """Say whether it has the same names of rules as *earlier*, and the very rules that were read from that."""
+        return are_same_rules(earlier.rules, self.rules) and are_same_rules(
+            earlier.editions, self.editions
+        )
+
 
 def load_sector(sector: Sector, origin: Origin, *, lazy: bool = False) -> LoadedSector:
     """Read and prove everything that *sector* declares; with *lazy*, each rule when it is first used.
@@ -517,19 +545,21 @@ def load_sector(sector: Sector, origin: Origin, *, lazy: bool = False) -> Loaded
     for ready in sector.ready:
         problems += check_ready(ready)
     problems += check_wholes(sector.id, sector.measures)
-    # Each edition gets a function that reads it. Unless *lazy*, that is called now, so that all faults show at once.
+    # Each edition gets a reader. Unless *lazy*, a new one is called now, so that all faults show at once.
     editions: dict[str, RuleReader] = {}
+    read: dict[RuleReader, Rule] = {}
     for draft in sector.drafts:
         rule_id = f"{sector.id}.{draft.name}"
         name = f"{rule_id}@{draft.edition}"
         if name in editions:  # declared twice
             problems.append(diagnostic("P102", name=rule_id))
             continue
-        editions[name] = draft.reader(rule_id, origin)
-        if lazy:
+        reader = draft.reader(rule_id, origin)
+        editions[name] = reader
+        if lazy or reader.was_read:
             continue
         try:
-            editions[name]()  # traces and proves the rule, which its reader then remembers
+            read[reader] = reader.read()
         except CovenantError as error:
             problems += error.diagnostics
     if problems:
@@ -541,10 +571,10 @@ def load_sector(sector: Sector, origin: Origin, *, lazy: bool = False) -> Loaded
         sector.id,
         _dated(Text(vi=sector.vi, en=sector.en), sector.until),
         origin,
-        LazyRules(rules),
+        LazyRules(rules, read),
         FrozenDict({measure.id: measure for measure in sector.measures}),
         FrozenDict({profile.id: profile for profile in sector.profiles}),
-        LazyRules(editions),
+        LazyRules(editions, read),
         sector.until,
         FrozenDict({ready.id: ready for ready in sector.ready}),
     )

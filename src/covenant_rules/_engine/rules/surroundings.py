@@ -1,6 +1,7 @@
 """What a rule's function reads besides its arguments, such as a constant of its module or a database.
 
 A function is traced into a formula, which holds these values as they were. So it is traced again when one has changed.
+An object of the author's counts with its attributes, its class, and all that the methods of that class can reach.
 """
 
 from __future__ import annotations
@@ -9,26 +10,47 @@ import builtins
 import dis
 import operator
 import re
-from collections.abc import Callable, Mapping, Sequence
+from collections import defaultdict, deque
+from collections.abc import Callable, Iterator, Mapping, Sequence
 from contextlib import suppress
 from datetime import date, timedelta
-from enum import Enum
+from enum import Enum, EnumType
 from functools import partial
 from itertools import chain
+from logging import Logger, LoggerAdapter
 from numbers import Number
-from types import CellType, FunctionType, ModuleType, NoneType
+from types import (
+    CellType,
+    DynamicClassAttribute,
+    FunctionType,
+    MappingProxyType,
+    MemberDescriptorType,
+    MethodType,
+    ModuleType,
+    NoneType,
+    SimpleNamespace,
+)
+from typing import Any
 
 from attrs import frozen
 
+from covenant_rules._common.diagnostics import CovenantError
+from covenant_rules._engine.formula.reading import level_annotations, signature_of
+from covenant_rules._engine.formula.tracer.called_rules import DECLARED_AS
 from covenant_rules._engine.formula.tracer.copying import as_declared
-from covenant_rules._engine.formula.tracer.source import inner_codes
+from covenant_rules._engine.formula.tracer.source import KEPT_SOURCES, inner_codes
 
 _CONSTANTS = (NoneType, Number, str, bytes, date, timedelta, Enum, range, re.Pattern)
-# What these packages return follows from their arguments.
+_COLLECTIONS = (list, tuple, set, frozenset)
+# What these packages return follows from their arguments, or gives no points.
 _PURE_PACKAGES = frozenset(
-    "_bisect _functools _operator bisect builtins calendar collections covenant_rules datetime decimal enum "  # noqa: SIM905
-    "fractions functools itertools math operator re statistics typing".split()
+    "_bisect _collections _functools _operator abc bisect builtins calendar collections covenant_rules "  # noqa: SIM905
+    "dataclasses datetime decimal enum fractions functools itertools logging math operator re statistics "
+    "typing".split()
 )
+# The classes of those packages that an author's class may build on, since they hide nothing from `_state_of`.
+_TRANSPARENT = (*_CONSTANTS, *_COLLECTIONS, dict)
+_PACKAGES_WITHOUT_STATE = ("abc", "enum", "typing")
 _OUTWARD_BUILTINS = ("open", "input", "eval", "exec", "globals", "__import__")
 
 _Look = Callable[[], Sequence[object]]
@@ -50,10 +72,11 @@ class Surroundings:
     def of(cls, function: Callable[..., object]) -> Surroundings:
         """Return what *function* and its helpers can reach now, without calling any."""
         seen = []
-        waiting: list[object] = [function]
+        # The nearest values come first, so that a connection is met before all that lies beside it.
+        waiting: deque[object] = deque([function, *_enums_of_levels(function)])
         visited = {}  # by id; holding the values keeps their ids from being used again
         while waiting:
-            value = waiting.pop()
+            value = waiting.popleft()
             if isinstance(value, FunctionType):
                 value = as_declared(value)
             if id(value) in visited or _is_fixed(value):
@@ -69,11 +92,6 @@ class Surroundings:
                     seen.append((look, contents))
         return cls(tuple(seen), is_opaque=False)
 
-    @property
-    def can_change(self) -> bool:
-        """Whether the function depends on anything but its arguments."""
-        return self.is_opaque or bool(self.seen)
-
     def may_have_changed(self) -> bool:
         """Say whether tracing the function now might give another formula."""
         if self.is_opaque:
@@ -85,35 +103,135 @@ class Surroundings:
         return False
 
 
+def _enums_of_levels(function: Callable[..., object]) -> list[object]:
+    """Return the enums whose members *function* gets as figures, and whose properties it may read."""
+    if not isinstance(function, FunctionType) or _is_tool(function):
+        return []
+    try:
+        parameters, _, _ = signature_of(function)
+    except CovenantError:  # tracing reports it
+        return []
+    annotations = (annotation for _, annotation in level_annotations(function, parameters))
+    return [annotation for annotation in annotations if isinstance(annotation, EnumType)]
+
+
 def _is_fixed(value: object) -> bool:
-    is_enum = isinstance(value, type) and issubclass(value, Enum)
-    return isinstance(value, _CONSTANTS) or is_enum or _is_tool(value)
+    # An author's subclass, such as an enum of texts, may have a property that asks a database.
+    is_of_a_library = (
+        _package_of(type(value)) in _PURE_PACKAGES or _package_of(type(value)) == "numpy"
+    )
+    return (isinstance(value, _CONSTANTS) and is_of_a_library) or _is_tool(value)
 
 
 def _is_tool(value: object) -> bool:
-    """Say whether *value* is a module, class or function that only computes, such as `math` or `clamp`."""
+    """Say whether *value* only computes or logs, as `math`, `clamp` and a logger do."""
+    if isinstance(value, Logger | LoggerAdapter):
+        return True
     if isinstance(value, FunctionType):
         value = as_declared(value)
+    if isinstance(value, MethodType):  # such as `os.environ.get`, whose code is that of any mapping
+        return _is_tool(value.__self__) and _is_tool(value.__func__)
     if isinstance(value, ModuleType):
-        module = value.__name__
-    elif callable(value) and not isinstance(value, partial):
-        module = getattr(value, "__module__", None) or ""
-    else:
-        return False
-    return module.partition(".")[0] in _PURE_PACKAGES
+        return value.__name__.partition(".")[0] in _PURE_PACKAGES
+    is_function = callable(value) and not isinstance(value, partial | staticmethod)
+    return is_function and _package_of(value) in _PURE_PACKAGES
+
+
+def _package_of(value: object) -> str:
+    return str(getattr(value, "__module__", "")).partition(".")[0]
 
 
 def _ways_to_look_into(value: object) -> list[_Look] | None:
     """Return a function for each part of *value* that gives what it holds; None if that cannot be told."""
     if isinstance(value, FunctionType):
         return _variables_of(value)
-    if isinstance(value, dict):
+    if isinstance(value, type):
+        return _members_of(value)
+    if isinstance(value, MappingProxyType):
         return [lambda: [*value, *value.values()]]
-    if isinstance(value, list | tuple | set | frozenset):
-        return [partial(list, value)]
-    if type(value).__module__.startswith("covenant_rules."):  # a frozen value, such as a table
-        return []
+    functions = _functions_behind(value)
+    if functions is not None:
+        return [functions.copy]
+    if _package_of(type(value)) == "covenant_rules":  # a frozen value, such as a table
+        return [partial(_items_of, value)] if isinstance(value, (dict, *_COLLECTIONS)) else []
+    if not all(map(_hides_nothing, type(value).__mro__)):
+        return None
+    return [partial(_state_of, value, list(_slots_of(type(value))))]
+
+
+def _functions_behind(value: object) -> list[object] | None:
+    """Return what runs when a method or a property is used; None if *value* is neither."""
+    if isinstance(value, MethodType):
+        return [value.__func__, value.__self__]
+    if isinstance(value, staticmethod | classmethod):
+        return [value.__func__]
+    if isinstance(value, property | DynamicClassAttribute):
+        return [value.fget]
     return None
+
+
+def _hides_nothing(kind: type) -> bool:
+    """Say whether a class keeps nothing in its objects but items and attributes, unlike `partial` or a generator.
+
+    A class of any other package passes here, and `_members_of` then meets its compiled methods, if it has any.
+    """
+    if _package_of(kind) in _PACKAGES_WITHOUT_STATE or kind is object:
+        return True
+    return _package_of(kind) not in _PURE_PACKAGES or issubclass(kind, _TRANSPARENT)
+
+
+def _slots_of(kind: type) -> Iterator[str]:
+    for base in kind.__mro__:
+        if "__slots__" in vars(base):
+            members = vars(base).items()
+            yield from (name for name, slot in members if isinstance(slot, MemberDescriptorType))
+
+
+def _state_of(value: object, slots: Sequence[str]) -> list[object]:
+    """Return the items and attributes of an object, and its class, which may have properties."""
+    state = _items_of(value)
+    if hasattr(value, "__dict__"):
+        state += _items_of(vars(value))
+    state += [getattr(value, name, None) for name in slots]
+    if isinstance(value, defaultdict):
+        state.append(value.default_factory)
+    if type(value) is not SimpleNamespace:
+        state.append(type(value))
+    return state
+
+
+def _items_of(value: Any) -> list[object]:
+    """Return the keys and values of a dict or the items of a collection, without running a subclass's code."""
+    kind = type(value)  # `isinstance` would take a proxy for what it stands for
+    if issubclass(kind, dict):
+        return [*dict.keys(value), *dict.values(value)]
+    for collection in _COLLECTIONS:
+        if issubclass(kind, collection):
+            return list(collection.__iter__(value))
+    return []
+
+
+def _members_of(kind: type) -> list[_Look]:
+    """Return ways to look at the constants, methods and bases of an author's class, and at the members of an enum."""
+    members = vars(kind)
+    names = [name for name, member in members.items() if _may_give_points(name, member)]
+    related: list[object] = [*kind.__bases__, type(kind)]
+    if isinstance(kind, EnumType):
+        related += kind.__members__.values()
+    return [partial(_attributes, members, names), related.copy]
+
+
+def _may_give_points(name: str, member: object) -> bool:
+    """Say whether a member of a class is more than what Python adds, such as a field's place or `__annotations__`."""
+    if name in ("__repr__", "_new_member_", "_value_repr_"):
+        return False
+    if isinstance(member, MemberDescriptorType) or _package_of(type(member)) in (
+        "_abc",
+        "_collections",
+    ):
+        return False
+    is_special = name.startswith("_") and name.endswith("_")
+    return not is_special or callable(member) or _functions_behind(member) is not None
 
 
 def _variables_of(function: FunctionType) -> list[_Look] | None:
@@ -121,6 +239,8 @@ def _variables_of(function: FunctionType) -> list[_Look] | None:
     defaults = [*(function.__defaults__ or ()), *(function.__kwdefaults__ or {}).values()]
     if defaults:
         looks.append(defaults.copy)
+    names = [name for name in vars(function) if name not in (DECLARED_AS, KEPT_SOURCES)]
+    looks.append(partial(_attributes, vars(function), names))
     instructions = map(dis.get_instructions, inner_codes(function.__code__))
     for instruction in chain.from_iterable(instructions):
         name = instruction.argval
@@ -132,6 +252,11 @@ def _variables_of(function: FunctionType) -> list[_Look] | None:
             if name in function.__globals__ or not hasattr(builtins, name):
                 looks.append(partial(_in_module, function.__globals__, name))
     return looks
+
+
+def _attributes(attributes: Mapping[str, object], names: Sequence[str]) -> list[object]:
+    """Return the attributes with these *names*, and how many there are in all, so that a new one is noticed."""
+    return [len(attributes), *map(attributes.get, names)]
 
 
 def _in_module(names: Mapping[str, object], name: str) -> list[object]:
