@@ -18,6 +18,7 @@ from covenant_rules._compiler.documents.value_keys import value_key
 from covenant_rules._engine.rules.loading import Plugin
 from covenant_rules._engine.rules.registry import Registry
 from covenant_rules._engine.rules.sector import LoadedSector
+from covenant_rules._engine.rules.sector_copies import have_same_rules, is_equal_copy
 
 MAX_DEFINITIONS = 64  # also the sum of their sizes; a province has about fifty blocs
 USUAL_LINES = 20  # of a covenant
@@ -167,7 +168,7 @@ def _supplies_the_same(earlier: Plugin, plugin: Plugin) -> bool:
     new = plugin.outcome.sector
     if old is None or new is None:  # one did not load, so both must have failed alike
         return earlier.outcome == plugin.outcome
-    return new.can_stand_in_for(old) or _is_same_sector(old, new)
+    return is_equal_copy(old, new) or _is_same_sector(old, new)
 
 
 def _was_loaded(plugin: Plugin) -> bool:
@@ -181,7 +182,7 @@ def _was_loaded(plugin: Plugin) -> bool:
 
 def _is_same_sector(old: LoadedSector, new: LoadedSector) -> bool:
     """Compare two loadings of a sector; a program's own is loaded anew for every registry."""
-    if not new.gives_the_rules_of(old):
+    if not have_same_rules(old, new):
         return False
     key = _key_without_rules(old)
     return key is not None and key == _key_without_rules(new)

@@ -22,7 +22,6 @@ from covenant_rules._common.frozen import FrozenDict
 from covenant_rules._common.language import Text
 from covenant_rules._compiler.documents.yaml_parser import MAX_UNIT_VALUES, parse_yaml
 from covenant_rules._engine.compiled.bloc import Bloc
-from covenant_rules._load.applied_rules import applied_rules
 from covenant_rules._engine.formula.quantity import Measure, Quantity
 from covenant_rules._engine.formula.reading import EVERY, Parameter, Reading, Yield
 from covenant_rules._engine.formula.tree import symbols
@@ -33,6 +32,8 @@ from covenant_rules._engine.rules.ready import Ready
 from covenant_rules._engine.rules.registry import Registry
 from covenant_rules._engine.rules.rule import Better, Origin, Rule
 from covenant_rules._engine.rules.sector import IDENTIFIER, LoadedSector, Profile
+from covenant_rules._engine.rules.sector_copies import reader_of
+from covenant_rules._load.applied_rules import applied_rules
 from covenant_rules._records.formulas import (
     MAX_PRECISION,
     StoredNode,
@@ -122,7 +123,7 @@ def _as_applied(name: str, sector: LoadedSector, applied: Mapping[str, Rule]) ->
     another formula, that one is returned, and the texts no longer load to this bloc.
     """
     own = applied.get(name)
-    reader = sector.reader(name)
+    reader = reader_of(sector, name)
     if own is not None and reader is not None and reader.is_reader_of(own):
         return own
     installed = sector.editions[name]

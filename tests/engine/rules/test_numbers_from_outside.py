@@ -85,10 +85,10 @@ def prices_behind_classes(table):
     return {
         "enum": lambda: Fault.LATE.price,
         "member": lambda: late.price,
-        "enum of texts": lambda: FaultText.LATE.price(),
+        "enum of texts": lambda: FaultText.LATE.price(),  # noqa: PLW0108  (the rule names the class)
         "missing key": lambda: defaults["each"],
-        "named tuple": lambda: row.price(),
-        "base class": lambda: Inherited.each(),
+        "named tuple": row.price,
+        "base class": lambda: Inherited.each(),  # noqa: PLW0108
         "frozen dataclass": lambda: frozen.prices["each"],
         "read-only view": lambda: view["each"],
     }
@@ -122,7 +122,7 @@ def source(request, monkeypatch):
             "function": (helper, lambda: setattr(helper, "each", 3)),
             "class": (lambda: getattr(Config, "each", 2), lambda: setattr(Config, "each", 3)),
             "environment": (lambda: int(variable("EACH", "2")), lambda: monkeypatch.setenv("EACH", "3")),
-            "factory": (lambda: lazily.default_factory(), lambda: setattr(lazily, "default_factory", lambda: 3)),
+            "factory": (lambda: lazily.copy()["each"], lambda: setattr(lazily, "default_factory", lambda: 3)),
             "thread": (lambda: getattr(of_thread, "each", 2), lambda: setattr(of_thread, "each", 3)),
         }
         for name, price in prices_behind_classes(table).items():

@@ -31,6 +31,7 @@ from covenant_rules._engine.model.values import Scalar
 from covenant_rules._engine.rules.indicators import TARGET
 from covenant_rules._engine.rules.ready import Kind, Ready, common_setting_name
 from covenant_rules._engine.rules.rule import POINTS_SETTING
+from covenant_rules._engine.rules.sector_copies import is_equal_copy
 
 if TYPE_CHECKING:
     from covenant_rules._compiler.covenant.slot_rules import SlotRule
@@ -209,7 +210,7 @@ class _Entry:
             sector = registry.sector(name)
             if sector is earlier:
                 continue
-            if sector is None or earlier is None or not sector.can_stand_in_for(earlier):
+            if sector is None or earlier is None or not is_equal_copy(earlier, sector):
                 return False
         return True
 

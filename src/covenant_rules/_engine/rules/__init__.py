@@ -8,6 +8,9 @@ Start at `core.py`, the rules that come with the library. A plugin's rules take 
 4. `registry.py` looks rules up by id, and `editions.py` says which edition a name means.
 5. `indicators.py` builds the lines of an indicator from the *common settings* that all take, such as `target`.
 
+A rule may read a number from outside, so each load owns its rules: `sector_copies.py` gives it a copy of each sector,
+`lazy.py` reads the rules of that copy, and `surroundings.py` tells whether a function must be traced again for it.
+
 Ready definitions are plain data in the shape of the files, with a *placeholder* such as `"$target"` for a setting.
 A definition's name tells its kind: `police.clearance@1` is an edition of a rule, `police.offences` a measure,
 `profile: ID` a profile, `use: ID` a ready definition, and `indicator: ID` its indicator.

@@ -88,17 +88,3 @@ class LazyRules(Mapping[str, Rule]):
     def __reduce__(self) -> tuple[Any, ...]:
         """Pickle the rules themselves."""
         return FrozenDict, (dict(self),)
-
-
-def are_same_rules(earlier: Mapping[str, Rule], rules: Mapping[str, Rule]) -> bool:
-    """Say whether *rules* has the names of *earlier*, and the very same objects for those that were read there."""
-    try:
-        if isinstance(earlier, LazyRules) and isinstance(rules, LazyRules):
-            if rules.readers is not earlier.readers and rules.readers != earlier.readers:
-                return False
-            # It is copied, since the thread that owns it may still add to it.
-            read = earlier.read.copy()
-            return all(rules.rule_of(reader) is rule for reader, rule in read.items())
-        return list(earlier) == list(rules) and all(earlier[name] is rules[name] for name in rules)
-    except CovenantError:  # only a covenant that names the faulty rule is told
-        return False

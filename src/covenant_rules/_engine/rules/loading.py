@@ -27,6 +27,7 @@ from covenant_rules._engine.rules.hooks import sectors_of
 from covenant_rules._engine.rules.lazy import LazyRules
 from covenant_rules._engine.rules.rule import Origin, Rule
 from covenant_rules._engine.rules.sector import API, LoadedSector, Sector, load_sector
+from covenant_rules._engine.rules.sector_copies import copy_for_load
 
 ENTRY_POINT_GROUP = "covenant_rules"
 FINGERPRINTS = "fingerprints.json"
@@ -105,7 +106,7 @@ class Plugin:
     def _outcome_for_new_load(self) -> Outcome:
         sector = self.outcome.sector
         return (
-            self.outcome if sector is None else evolve(self.outcome, sector=sector.for_new_load())
+            self.outcome if sector is None else evolve(self.outcome, sector=copy_for_load(sector))
         )
 
     def _run(self, work: Callable[[], Outcome]) -> Outcome:
@@ -308,7 +309,7 @@ def _load(claim: Claim) -> Outcome:
     # Covenants find a sector by its entry point's name, before anything is imported.
     if sector.id != claim.name:
         raise CovenantError(diagnostic("P146", package=package, sector=sector.id, entry=claim.name))
-    loaded = _load_sector_once(sector, claim.origin, lazy=sector.lazy).for_new_load()
+    loaded = copy_for_load(_load_sector_once(sector, claim.origin, lazy=sector.lazy))
     return Outcome(PluginStatus.LOADED, loaded, committed=_committed(sector, claim.target))
 
 

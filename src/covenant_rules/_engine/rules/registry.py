@@ -44,6 +44,7 @@ from covenant_rules._engine.rules.sector import (
     load_sector,
     name_of_rule,
 )
+from covenant_rules._engine.rules.sector_copies import reader_of
 
 CORE = "core"
 ALLOWED_PLUGINS_VARIABLE = "COVENANT_RULES_PLUGINS"
@@ -349,7 +350,7 @@ def _has_conflicting_sector(registry: Registry, name: DeclaredName) -> bool:
         return False
     if name not in sector.editions:
         return True
-    reader = sector.reader(name)
+    reader = reader_of(sector, name)
     if reader is not None and getattr(reader.function, DECLARED_AS, None) is name:
         return False  # this needs no tracing, for which a rule may have to ask its database
     with suppress(CovenantError):  # a faulty rule is reported where the covenant names it

@@ -14,7 +14,7 @@ from functools import partial
 from itertools import accumulate
 from typing import Any, ParamSpec, Self, TypeVar
 
-from attrs import evolve, field, frozen, has
+from attrs import field, frozen, has
 
 from covenant_rules._common.arguments import require_type
 from covenant_rules._common.diagnostics import CovenantError, Diagnostic, RuleError, diagnostic
@@ -33,7 +33,7 @@ from covenant_rules._engine.formula.tracer.called_rules import DECLARED_AS
 from covenant_rules._engine.formula.tracer.copying import as_declared, is_of_the_library
 from covenant_rules._engine.formula.tracer.source import keep_source
 from covenant_rules._engine.rules.editions import bare_names, edition_name
-from covenant_rules._engine.rules.lazy import LazyRules, RuleReader, are_same_rules
+from covenant_rules._engine.rules.lazy import LazyRules, RuleReader
 from covenant_rules._engine.rules.ready import Citation, Kind, Ready, check_ready, day_text
 from covenant_rules._engine.rules.rule import Better, Origin, Rule, build_rule
 from covenant_rules._engine.rules.wholes import check_wholes
@@ -505,33 +505,6 @@ class LoadedSector:
     ready: Mapping[str, Ready] = field(factory=dict, repr=False)
 
     __repr__ = brief_repr
-
-    def for_new_load(self) -> LoadedSector:
-        """Return a copy that reads each rule anew when it is first asked for, and shares that with nobody."""
-        if not (isinstance(self.rules, LazyRules) and isinstance(self.editions, LazyRules)):
-            return self  # it has only formulas, as from a record or a pickle
-        read: dict[RuleReader, Rule] = {}
-        rules = LazyRules(self.rules.readers, read)
-        return evolve(self, rules=rules, editions=LazyRules(self.editions.readers, read))
-
-    def reader(self, name: str) -> RuleReader | None:
-        """Return the reader of `sector.rule@edition`; None if there is no such rule, or only its formula."""
-        return self.editions.readers.get(name) if isinstance(self.editions, LazyRules) else None
-
-    def can_stand_in_for(self, earlier: LoadedSector) -> bool:
-        """Say whether both are copies of one loaded sector, and this one gives the rules that *earlier* gave."""
-        return self is earlier or (
-            self.measures is earlier.measures
-            and self.profiles is earlier.profiles
-            and self.ready is earlier.ready
-            and self.gives_the_rules_of(earlier)
-        )
-
-    def gives_the_rules_of(self, earlier: LoadedSector) -> bool:
-        """Say whether it has the same names of rules as *earlier*, and the very rules that were read from that."""
-        return are_same_rules(earlier.rules, self.rules) and are_same_rules(
-            earlier.editions, self.editions
-        )
 
 
 def load_sector(sector: Sector, origin: Origin, *, lazy: bool = False) -> LoadedSector:
