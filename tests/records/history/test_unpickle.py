@@ -5,6 +5,7 @@ import lzma
 import os
 import pickle
 from collections import OrderedDict, deque
+from datetime import date, datetime, timedelta, timezone
 from fractions import Fraction
 from pathlib import Path
 
@@ -100,6 +101,28 @@ def test_a_programs_own_containers_keep_their_items(protocol, values_of):
 
     assert values[0]["items"] == [{"key": "an", "value": "1/3"}]
     assert values[1]["items"] == ["hoa"]
+
+
+@pytest.mark.parametrize("protocol", range(pickle.HIGHEST_PROTOCOL + 1))
+def test_days_and_times_keep_their_zones(protocol, values_of):
+    local_time = datetime(2026, 12, 1, 9, 30)
+    in_hanoi = local_time.replace(tzinfo=timezone(timedelta(hours=7)))
+    stored = [date(2026, 12, 31), local_time, b"", b"\xff", in_hanoi, {in_hanoi: 1}]
+
+    *plain, with_zone, by_time = values_of(pickle.dumps(stored, protocol))
+
+    assert plain == stored[:4]
+    assert with_zone["fields"]["time"] == local_time
+    assert with_zone["fields"]["zone"]["arguments"] == [0, 7 * 3600, 0]
+    assert list(by_time.values()) == [1]
+
+
+@pytest.mark.parametrize("protocol", range(3))
+def test_a_covenant_with_dates_becomes_a_file_in_the_old_protocols(protocol, values_of, tmp_path):
+    covenant = cr.covenant_of("Year", [m.Criterion("c", "Work", 10, graded=1)], periods=m.periods_of(2026))
+    stored = pickle.dumps(covenant, protocol).replace(b"._engine.model.", b".model.")
+
+    assert m.to_dict(m.read(m.Covenant, tmp_path / "out" / values_of(stored)["file"])) == m.to_dict(covenant)
 
 
 def test_a_criterion_and_a_frame_become_files(values_of, tmp_path):

@@ -7,14 +7,14 @@ and private classes are free to change. The names below are those that the relea
 from __future__ import annotations
 
 import pickle
-from collections.abc import Iterable
+from collections.abc import Callable, Iterable, Mapping
 from datetime import date, datetime
 from decimal import Decimal
 from enum import EnumType
 from fractions import Fraction
 from io import BytesIO
 from pathlib import Path
-from types import SimpleNamespace
+from types import FunctionType, SimpleNamespace
 from typing import Any, Self
 
 import yaml
@@ -39,7 +39,7 @@ NO_PICKLE = "E700"
 
 MODEL_MODULES = ("model.", "files.covenant.shapes", "files.links.shapes", "files.policy.shapes")
 MODEL_DOCUMENTS = ("Covenant", "Registrations", "Awards", "Links", "Criterion")
-PLAIN_CLASSES = (Fraction, Decimal, date, datetime)
+PLAIN_CLASSES = (Fraction, Decimal, date)
 # What stands inside the model's objects, reports and records, beside the classes of `model` itself.
 VALUE_CLASSES = (Text, Quantity, Band, Report, Waiver, Record)
 
@@ -75,6 +75,10 @@ class StandIn:
 
 class _Reader(pickle.Unpickler):
     def find_class(self, module: str, name: str) -> Any:
+        if module == "__builtin__":  # as the protocols up to 2 call it
+            module = "builtins"
+        if (module, name) in BUILDERS:
+            return BUILDERS[module, name]
         if name in ("FrozenDict", "FrozenById", "ById"):
             return dict
         if name == "FrozenList":
@@ -92,6 +96,35 @@ def _attribute(owner: Any, name: str) -> StandIn:
     if isinstance(owner, type) and issubclass(owner, StandIn):
         return owner(name)
     return type(name, (StandIn,), {"module": "builtins"})(owner)  # type: ignore[no-any-return]
+
+
+def _datetime(state: bytes, zone: StandIn | None = None) -> datetime | StandIn:
+    """Stand for `datetime`. The class of a zone is never imported, so the zone is kept beside the local time."""
+    local_time = datetime(state)  # type: ignore[arg-type, call-arg]  # noqa: DTZ001  (as its pickle calls it)
+    if zone is None:
+        return local_time
+    with_zone: StandIn = type("datetime", (StandIn,), {"module": "datetime"})()
+    with_zone.state = {"time": local_time, "zone": zone}
+    return with_zone
+
+
+def _bytes(text: str = "", _encoding: str = "latin1") -> bytes:
+    """Stand for `codecs.encode` and `bytes`, by which the protocols up to 2 write bytes, also those of a date."""
+    return text.encode("latin-1")
+
+
+def _instance(kind: Any, _base: Any, content: Any) -> Any:
+    """Stand for `copyreg._reconstructor`, by which the protocols 0 and 1 make an object of a class."""
+    return kind() if content is None else kind(content)
+
+
+BUILDERS: Mapping[tuple[str, str], Callable[..., object]] = {
+    ("datetime", "datetime"): _datetime,
+    ("_codecs", "encode"): _bytes,
+    ("builtins", "bytes"): _bytes,
+    ("copy_reg", "_reconstructor"): _instance,
+    ("copyreg", "_reconstructor"): _instance,
+}
 
 
 def _rebuilt(value: Any) -> Any:
@@ -145,6 +178,8 @@ class _Converter:
             return bytes(value)
         if isinstance(value, type):  # a class or a function, of which a pickle has only the name
             return value.__name__
+        if isinstance(value, FunctionType):  # the same, where one of ours stands for it
+            return value.__name__.removeprefix("_")
         if not isinstance(value, StandIn):
             return value
         if value.state is None and not value.items and len(value.arguments) == 1:
