@@ -31,6 +31,7 @@ from covenant_rules._office.folder_tables import csv_pieces, json_pieces
 
 TEXT_FORMATS = FrozenDict(csv=csv_pieces, json=json_pieces)
 SUFFIXES = (".xlsx", ".csv", ".json")
+MAX_WORKERS_ON_WINDOWS = 61  # `ProcessPoolExecutor` refuses more there
 
 WORKER_LOST = "E593"
 NOTHING_SCORED = "E594"
@@ -85,6 +86,8 @@ def _scoring(
     """Yield the results of *folders*, in order, while up to *jobs* processes score them; one job needs no workers."""
     task = partial(_score_quietly, stage=stage, run=uuid4())
     workers = min(jobs, len(folders))
+    if sys.platform == "win32":
+        workers = min(workers, MAX_WORKERS_ON_WINDOWS)
     if workers == 1:
         yield map(task, folders)
         return
