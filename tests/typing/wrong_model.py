@@ -36,3 +36,8 @@ m.Limits(bonuses=1)  # type: ignore[call-arg]
 m.Registration("a", "An Bình", signed="2026-01-05")  # type: ignore[arg-type]
 cr.load(criterion)  # type: ignore[arg-type]
 criterion.id = "1.2"  # type: ignore[misc]
+cr.covenant_of("2026", [criterion], when_missing="zero", periods=m.periods_of(2026), **m.USUAL)
+cr.covenant_of("2026", [criterion], editon="2017")  # type: ignore[call-arg]
+cr.covenant_of("2026", [criterion], year=2017)  # type: ignore[arg-type]
+cr.covenant_of("2026", [criterion], when_missing="zeros")  # type: ignore[arg-type]
+cr.covenant_of("2026", [criterion], limits=5)  # type: ignore[arg-type]

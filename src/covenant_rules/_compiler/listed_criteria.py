@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Iterable, Iterator, Mapping
 from contextlib import suppress
+from datetime import date
 from fractions import Fraction
 from numbers import Real
 from typing import Any, Literal
@@ -17,22 +18,48 @@ from covenant_rules._common.names import key_text
 from covenant_rules._compiler.inherited_figures import refuse_inherited_figures
 from covenant_rules._compiler.lone_criterion import Declarer
 from covenant_rules._compiler.missed_targets import marked_as_new, require_below
-from covenant_rules._compiler.structuring import fields_by_key
 from covenant_rules._engine.formula.quantity import ANY, number_from_text, unambiguous_decimal_text
 from covenant_rules._engine.model import covenant as model
+from covenant_rules._engine.model.converters import ExactNumber
 from covenant_rules._engine.model.covenant import asks_for_information
-from covenant_rules._engine.model.terms import Combine, NotApplicable
+from covenant_rules._engine.model.presets import USUAL
+from covenant_rules._engine.model.terms import (
+    ALWAYS,
+    DEFAULT_EDITION,
+    DEFAULT_ID,
+    Combine,
+    Dates,
+    NotApplicable,
+    Period,
+    Rounding,
+    TaskList,
+    Unknown,
+)
 from covenant_rules._engine.rules.registry import Registry, registry_for
 
 
-def covenant_of(
+def covenant_of(  # noqa: PLR0913  (the terms of a covenant)
     title: str | Text,
     criteria: Iterable[model.Criterion] | Iterable[model.Content],
     *,
     combine: Combine | Literal["sum", "mean", "best_of"] | None = None,
     measures: Mapping[str, model.Measure] | None = None,
     registry: Registry | None = None,
-    **terms: Any,
+    covenant: str = DEFAULT_ID,
+    edition: str = DEFAULT_EDITION,
+    rounding: Rounding = USUAL["rounding"],
+    ranking: model.Ranking = USUAL["ranking"],
+    source: str | None = None,
+    scale: ExactNumber | None = None,
+    year: Dates = ALWAYS,
+    registration_due: date | None = None,
+    limits: model.Limits | None = None,
+    when_missing: Unknown | Literal["pending", "zero", "not_classified"] | None = Unknown.PENDING,
+    periods: Iterable[Period] = (),
+    tasks: Mapping[str, TaskList] | None = None,
+    corrects: Mapping[str, str] | None = None,
+    posts: Mapping[str, Iterable[str]] | None = None,
+    themed: bool = False,
 ) -> model.Covenant:
     """Return a covenant that adds up criteria or contents, on the usual terms.
 
@@ -58,8 +85,21 @@ def covenant_of(
             instead of their sum. They must then all have the same points.
         measures: the figures that you declare yourself, by id.
         registry: the rules that may be named, as for `load`.
-        terms: other fields of `model.Covenant`, such as `limits`. By default its id, `covenant`, is
-            "covenant", and its `edition` is "1".
+        covenant: its id, which registrations and awards repeat.
+        edition: its version, usually the year.
+        rounding: how and where points are rounded.
+        ranking: how totals give ranks, and what decides a tie.
+        source: the document that it rests on.
+        scale: the standard points of the whole.
+        year: the days that it covers.
+        registration_due: the last day to register.
+        limits: the caps and the floor of the total. A bonus or a penalty itself is one of a criterion's `lines`.
+        when_missing: what a missing figure counts; "pending" leaves a range.
+        periods: parts of the year that are scored on their own.
+        tasks: lists of tasks whose sums are figures, by id.
+        corrects: for each stage that holds only corrections, the stage that it corrects.
+        posts: the parts that apply to each post, where people are rated.
+        themed: whether it is a themed movement, which lasts the days of *year* beside the yearly covenants.
 
     >>> import covenant_rules as cr
     >>> late = cr.Criterion("late", "Late files", 10, rule="core.declining", with_={"each": 2})
@@ -67,7 +107,23 @@ def covenant_of(
     >>> cr.score(cr.load(covenant, reports=[{"unit": "a", "late": 3}]))["a"].total
     Fraction(4, 1)
     """
-    _check_keywords(terms)
+    terms = {
+        "covenant": covenant,
+        "edition": edition,
+        "rounding": rounding,
+        "ranking": ranking,
+        "source": source,
+        "scale": scale,
+        "year": year,
+        "registration_due": registration_due,
+        "limits": limits,
+        "when_missing": when_missing,
+        "periods": periods,
+        "tasks": tasks,
+        "corrects": corrects,
+        "posts": posts,
+        "themed": themed,
+    }
     require_list(criteria, "criteria")
     if measures and not hasattr(measures, "items"):
         raise TypeError(f"`measures` is of type {type(measures).__name__}; wanted is a dict by id")
@@ -89,31 +145,12 @@ def covenant_of(
     refuse_inherited_figures(_nested(listed), declared, declarer)
     require_below(_nested(listed))
     points = _standard_points(listed, combine)
-    posts = terms.get("posts")
     if posts and isinstance(posts, Mapping) and combine in (None, Combine.SUM):
         points = _points_of_fullest_post(listed, posts)
     content = model.Content(
         _content_id(listed), word("ledger.all_criteria"), points, listed, combine
     )
     return marked_as_new(declarer.covenant(title, [content], terms))
-
-
-def _check_keywords(terms: Mapping[str, Any]) -> None:
-    """Refuse a keyword that is no term of a covenant.
-
-    Raises:
-        TypeError: it lists the keywords, and says where bonuses, awards and reports go instead.
-    """
-    if "contents" in terms:
-        raise TypeError("pass the contents as the second argument of `covenant_of`")
-    known = [name for name in fields_by_key(model.Covenant) if name not in ("title", "contents")]
-    for name in terms:
-        if name not in known:
-            raise TypeError(
-                f"`covenant_of` has no keyword `{name}`; it takes {', '.join(known)} and registry. "
-                "A bonus or a penalty is one of a criterion's `lines`, and `limits` caps them. "
-                "Awards, registrations and reports go to `load`, as in `load(covenant, awards=…)`"
-            )
 
 
 def _declare_figures(
