@@ -8,6 +8,7 @@ from collections.abc import Collection, Iterable, Mapping
 from decimal import Decimal
 from enum import Enum
 from functools import lru_cache
+from typing import TypeGuard
 from uuid import UUID
 from zlib import crc32
 
@@ -150,16 +151,27 @@ class NameIndex:
 
 
 def key_text(key: object) -> str:
-    """Return a program's key as text. A member of an enum that is a `str` gives its value, which it equals."""
+    """Return a program's key as text. A member of an enum gives its value if that is text, as it does in a frame.
+
+    >>> key_text(Enum("Team", {"SALES": "sales"}).SALES), key_text(Enum("Team", ["SALES"]).SALES)
+    ('sales', 'Team.SALES')
+    """
     if isinstance(key, str):
         return str.__str__(key)
+    if stands_for_text(key):
+        return key_text(key.value)
     if isinstance(key, int) and key.bit_length() > MAX_PRINTED_BITS:
         return str(Decimal(key))
     return str(key)
+
+
+def stands_for_text(value: object) -> TypeGuard[Enum]:
+    """Say whether *value* is a member of an enum whose value is text, as an enum column of a database gives."""
+    return isinstance(value, Enum) and isinstance(value.value, str)
 
 
 def unit_id(key: UnitKey) -> str:
     """Return the id for a program's key of a unit, such as "7" for 7. Text is cleaned as a report's cell is."""
     if isinstance(key, str):
         return " ".join(clean_text(key).split())
-    return str(key)
+    return clean_name(key.value) if stands_for_text(key) else str(key)

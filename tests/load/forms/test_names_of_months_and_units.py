@@ -31,12 +31,12 @@ def loaded(unit, month):
     return cr.load(covenant, registry=Registry.of(), registrations=registrations, reports=stream.getvalue())
 
 
-@pytest.mark.parametrize("month", ["03/2026", "T3-2026", "Tháng 3 năm 2026", date(2026, 3, 1)])
+@pytest.mark.parametrize("month", ["03/2026", "2026-03", "T3-2026", "Tháng 3 năm 2026", date(2026, 3, 1)])
 def test_a_month_may_have_its_year(month):
     assert dict(loaded("school", month).at("final")["school"].values) == {"2@t3": 4}
 
 
-@pytest.mark.parametrize("month", ["03/2025", "4/2026", date(2026, 3, 4)])
+@pytest.mark.parametrize("month", ["03/2025", "2025-03", "2026.3", "4/2026", date(2026, 3, 4)])
 def test_another_year_or_part_of_a_period_is_refused(month):
     with pytest.raises(cr.CovenantError, match="E617"):
         loaded("school", month)

@@ -154,7 +154,8 @@ def to_exact_number(value: object) -> Fraction:
         raise NumberError(diagnostic("E151", value=str(value)[:LONGEST_NUMBER]))
     if isinstance(value, int | Decimal | Fraction):
         return Fraction(value)
-    if isinstance(value, Integral):  # of numpy, whose own arithmetic would overflow
+    # An integer of numpy, whose own arithmetic would overflow. Its durations are `Integral` too, but have no index.
+    if isinstance(value, Integral) and hasattr(value, "__index__"):
         return Fraction(int(value))
     raise NumberError(diagnostic("E151", value=repr(value)[:LONGEST_NUMBER]))
 

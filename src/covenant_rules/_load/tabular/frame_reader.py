@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import sys
 from collections.abc import Mapping, Sequence
+from enum import Enum
 from io import BytesIO
 from itertools import chain, islice
 from typing import TYPE_CHECKING, Any
@@ -176,6 +177,7 @@ def arrow_table(frame: Any, file_name: str, vocabulary: Vocabulary | None = None
         raise ReportError(diagnostic("E506", advice=install_extra_advice("columns"))) from error
     if isinstance(frame, Mapping):
         check_columns(frame, file_name, refused=(Mapping, set, frozenset, str, bytes))
+        frame = {name: _without_members(cells) for name, cells in frame.items()}
     try:
         if isinstance(frame, pyarrow.Table):
             table = frame
@@ -191,6 +193,13 @@ def arrow_table(frame: Any, file_name: str, vocabulary: Vocabulary | None = None
             diagnostic("E801", Span(file_name, 1, 1), reason=f"{error}"[:300])
         ) from error
     return table.drop_columns(unused_index_columns(table.schema, vocabulary))
+
+
+def _without_members(cells: Any) -> Any:
+    """Return a column with texts in place of the members of an enum, which Arrow does not know."""
+    types = set(map(type, cells)) if isinstance(cells, list | tuple) else ()
+    has_members = any(issubclass(kind, Enum) for kind in types)
+    return list(map(to_python_scalar, cells)) if has_members else cells
 
 
 def check_columns(columns: Mapping[Any, object], file_name: str, refused: tuple[type, ...]) -> None:

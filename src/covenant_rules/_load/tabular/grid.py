@@ -23,7 +23,7 @@ from covenant_rules._common.diagnostics import (
     column_letters,
     diagnostic,
 )
-from covenant_rules._common.names import clean_text, key_text
+from covenant_rules._common.names import clean_text, key_text, stands_for_text
 from covenant_rules._engine.formula.computed_numbers import is_huge_decimal
 
 TOO_MANY_CELLS = "E904"
@@ -286,7 +286,7 @@ def to_python_scalar(value: Any) -> Any:
     if type(value) in (str, int, float):
         return value
     # Text gets here only as a subclass, such as numpy's, and becomes an ordinary `str`.
-    if isinstance(value, str) or is_huge_decimal(value):
+    if isinstance(value, str) or stands_for_text(value) or is_huge_decimal(value):
         return key_text(value)
     if type(value).__name__ in ("NAType", "NaTType", "MaskedConstant"):
         return None
@@ -297,4 +297,8 @@ def to_python_scalar(value: Any) -> Any:
         return float(str(value))  # through text, a 32-bit 90.1 does not become 90.0999984741211
     if value.dtype.kind == "M":  # a time in nanoseconds would become an integer
         return value.astype("M8[us]").item()
+    if (
+        value.dtype.kind == "m"
+    ):  # so would a duration in nanoseconds or months, which is no count of days
+        return None if value.item() is None else str(value)
     return value.item()

@@ -119,7 +119,8 @@ class Vocabulary:
     def month(self, name: str) -> str | None:
         """Return the period that lasts exactly the month which *name* means, or None.
 
-        A month is written `03/2026`, `T3-2026` or `Tháng 3 năm 2026`; Excel stores it as its first day, `2026-03-01`.
+        A month is written `03/2026`, `2026-03`, `T3-2026` or `Tháng 3 năm 2026`.
+        Excel stores it as its first day, `2026-03-01`.
         """
         without_prefix = re.sub(r"^(?:tháng ?|t)?0?", "", clean_name(name).casefold())
         with_slashes = re.sub(r" ?(?:[/.-]|năm) ?", "/", without_prefix)
@@ -128,7 +129,7 @@ class Vocabulary:
 
     @cached_property
     def _months(self) -> Mapping[str, Sequence[str]]:
-        """The periods that last exactly one calendar month, under both `3/2026` and `2026/03/01`."""
+        """The periods that last exactly one calendar month, under `3/2026`, `2026/03` and `2026/03/01`."""
         months: dict[str, list[str]] = {}
         for period in self.covenant.periods:
             first = period.valid.first
@@ -136,7 +137,8 @@ class Vocabulary:
                 continue
             _, days_in_month = monthrange(first.year, first.month)
             if period.valid.last == first.replace(day=days_in_month):
-                for name in (f"{first.month}/{first.year}", f"{first:%Y/%m/%d}"):
+                # `2026/1` is left out, since a spreadsheet makes that number of `2026.10`.
+                for name in (f"{first.month}/{first.year}", f"{first:%Y/%m}", f"{first:%Y/%m/%d}"):
                     months.setdefault(name, []).append(period.id)
         return months
 
