@@ -17,8 +17,10 @@ from covenant_rules._common.diagnostics import (
     Findings,
     ReportError,
     Severity,
+    Span,
     SpecError,
     TooManyError,
+    diagnostic,
     errors_among,
     in_file_order,
     is_refusal,
@@ -34,6 +36,7 @@ from covenant_rules._compiler.documents.problems import Document, Places, Proble
 from covenant_rules._engine.compiled.bloc import Bloc, for_new_figures, note_loaded
 from covenant_rules._engine.model import covenant as shapes
 from covenant_rules._engine.model.covenant import Registrations
+from covenant_rules._engine.model.terms import Unknown
 from covenant_rules._engine.rules.ready import Ready
 from covenant_rules._engine.rules.registry import Registry, registry_for
 from covenant_rules._engine.scoring.standing import Standings
@@ -61,6 +64,7 @@ from covenant_rules._load.reports.exempt_targets import (
     without_needless_targets,
 )
 from covenant_rules._load.reports.far_results import without_advice_to_round
+from covenant_rules._load.tabular.row_objects import looks_empty_once_read
 from covenant_rules._load.year_files import LINKS, REPORTS, Files, check_file_names, is_workbook
 from covenant_rules._load.year_parts import Part, given_part, scorecard_files
 
@@ -70,6 +74,7 @@ if TYPE_CHECKING:
     from covenant_rules._load.links.sources import SourceFinder
     from covenant_rules._load.tabular.cells import Cell
 
+READ_ONLY_ONCE = "E553"
 HEADER_ERRORS = ("E501", "E502", "E503", "E613", "E905")
 GivenSource: TypeAlias = Bloc | Standings | bytes | memoryview | Values | str | PathLike[str]
 
@@ -181,6 +186,7 @@ def check(
     """Return all errors and warnings of a bloc-year. The arguments are those of `load`.
 
     These are the diagnostics of `covenant-rules check`. Invalid input raises nothing.
+    Unless a missing figure is awaited, it takes no rows that can be read only once, such as a cursor.
 
     >>> from covenant_rules import check
     >>> [problem.code for problem in check({"covenant": "an-binh"})][:2]
@@ -188,8 +194,20 @@ def check(
     """
     files = _files(path, registrations, reports, awards, links, sources)
     registry = registry_for(path, registrations, given=registry)
+    if looks_empty_once_read(reports):
+        # A `load` after this check would find no rows, which is harmless only where it then awaits them.
+        bloc = inspect_files(files.without_reports, registry, wants_advice=False).bloc
+        if bloc is not None and _decides_without_figures(bloc):
+            return (diagnostic(READ_ONLY_ONCE, Span("reports", 1, 1)),)
     loaded = inspect_files(files, registry)
     return all_diagnostics(loaded)
+
+
+def _decides_without_figures(bloc: Bloc) -> bool:
+    """Say whether a missing figure anywhere counts as zero, or leaves its unit not classified."""
+    fillings = (filling for unit in bloc.registrations for filling in unit.slots.values())
+    lines = [*bloc.covenant.lines, *(line for filling in fillings for line in filling.lines)]
+    return any(line.when_missing is not Unknown.PENDING for line in lines)
 
 
 def inspect_files(

@@ -34,6 +34,19 @@ def holds_rows(source: object) -> bool:
     return isinstance(source, Iterable) or hasattr(source, "fetchone")
 
 
+def looks_empty_once_read(source: object) -> bool:
+    """Say whether *source* gives its rows only once, and then passes for a table without any, as a cursor does.
+
+    A spent generator and an open file at its end are refused, so they are not among these.
+
+    >>> looks_empty_once_read(iter([{"unit": "an"}])), looks_empty_once_read([{"unit": "an"}])
+    (True, False)
+    """
+    if isinstance(source, GeneratorType) or hasattr(type(source), "read") or is_frame(source):
+        return False
+    return isinstance(source, Iterator) or hasattr(source, "fetchone")
+
+
 def is_list_of_rows(source: object) -> bool:
     """Say whether *source* is a whole table, and not one row whose values have no names.
 
