@@ -8,6 +8,7 @@ from enum import Enum, IntEnum
 from types import SimpleNamespace
 from uuid import UUID
 
+import attrs
 import pytest
 
 import covenant_rules as cr
@@ -20,6 +21,7 @@ KINDS = {
     "text enum": list(Enum("Code", {role.upper(): f"k-{role}" for role in ROLES}, type=str)),
     "integer enum": list(IntEnum("Code", ROLES)),
     "plain enum": list(Enum("Code", ROLES)),
+    "enum with texts": list(Enum("Code", {role.upper(): f"k-{role}" for role in ROLES})),
     "fifth letter": ["đ", "Đ", "1.đ", "2.đ", "3.đ"],
 }
 
@@ -157,3 +159,111 @@ def test_a_title_may_be_a_lazy_text():
     covenant = cr.covenant_of(UserString("Giao ước"), [cr.Criterion("y", UserString("Nếp sống"), 10, graded=1)])
 
     assert next(cr.load(covenant).covenant.criteria).title.vi == "Nếp sống"
+
+
+@pytest.fixture(scope="module")
+def districts():
+    """An Biên, whose id is `d2`, wins the flag. Lan works in An Minh, and no award is for people."""
+    work = cr.Criterion("work", "Work", 100, criteria=[cr.Criterion("files", "Files", 100, graded=1)])
+    flag = m.AwardRule("flag", "Flag", [m.Measured("rank", 1)], m.Quota(at_most=1, order="rank"))
+    bloc = cr.load(
+        cr.covenant_of("Districts", [work]),
+        registrations=[m.Registration("d1", "An Minh"), m.Registration("d2", "An Biên")],
+        reports=[{"unit": "d1", "files": 80}, {"unit": "d2", "files": 95}],
+        awards=m.Awards(compare="rounded", awards=[flag], facts=m.Facts(people=[m.Person("lan", "Lan", "d1", False)])),
+    )
+    standings = cr.score(bloc)
+    return SimpleNamespace(
+        bloc=bloc,
+        standings=standings,
+        card=standings["d2"].card,
+        ledger=standings["d2"].ledger,
+        decided=cr.conclude(standings),
+        scenarios=cr.what_if(bloc, [cr.Assumption("weight", "A", [1])]),
+    )
+
+
+UNITS = r"d\d.*d\d"
+PARTS = "A, work, files"
+UNKNOWN_IDS = {
+    "Standings": (lambda y: y.standings["zz"], UNITS),
+    "score_unit": (lambda y: cr.score_unit(y.bloc, "zz"), UNITS),
+    "evaluate": (lambda y: cr.evaluate(y.bloc, {}, unit="zz"), UNITS),
+    "questions": (lambda y: cr.questions(y.bloc, "zz"), UNITS),
+    "describe_targets": (lambda y: cr.describe_targets(y.bloc, unit="zz"), UNITS),
+    "rule_in_words": (lambda y: cr.rule_in_words(y.bloc, "zz"), "work, files, flag"),
+    "rule_in_words of a unit": (lambda y: cr.rule_in_words(y.bloc, "files", unit="zz"), UNITS),
+    "Bloc.at": (lambda y: y.bloc.at("final")["zz"], UNITS),
+    "Conclusions.classes": (lambda y: y.decided.classes["zz"], UNITS),
+    "Conclusions.of": (lambda y: y.decided.of("zz"), f"{UNITS}.*lan"),
+    "Conclusions.verdict": (lambda y: y.decided.verdict("flag", "zz"), UNITS),
+    "Conclusions.verdict on an award": (lambda y: y.decided.verdict("zz", "d2"), "one of: flag"),
+    "Conclusions.why": (lambda y: y.decided.why("zz"), UNITS),
+    "Conclusions.why an award": (lambda y: y.decided.why("d2", "zz"), "one of: flag"),
+    "Conclusions.why on paper": (lambda y: y.decided.why("zz", paper="account"), UNITS),
+    "Scorecard.score": (lambda y: y.card.score("zz"), PARTS),
+    "Scorecard.criteria": (lambda y: y.card.criteria["zz"], "files"),
+    "Ledger.text": (lambda y: y.ledger.text("en", "zz"), PARTS),
+    "Ledger.text with arithmetic": (lambda y: y.ledger.text("en", "zz", arithmetic=True), PARTS),
+    "Ledger.markdown": (lambda y: y.ledger.markdown("en", "zz"), PARTS),
+    "Ledger.html": (lambda y: y.ledger.html("en", "zz"), PARTS),
+    "Ledger.chapters": (lambda y: list(y.ledger.chapters("zz")), PARTS),
+    "Ledger.within": (lambda y: y.ledger.within("zz"), PARTS),
+    "Ledger.within a content": (lambda y: y.ledger.within("A", "zz"), PARTS),
+    "Ledger.within a criterion": (lambda y: y.ledger.within("A", "files", "zz"), "files"),
+    "Scenarios.cards": (lambda y: y.scenarios.cards["zz"], UNITS),
+    "Scenarios.total": (lambda y: y.scenarios.total("zz", 0), UNITS),
+    "Scenarios.ranks": (lambda y: y.scenarios.ranks("zz"), UNITS),
+    "Scenarios.shares": (lambda y: y.scenarios.shares("zz"), UNITS),
+    "Scenarios.extremes": (lambda y: y.scenarios.extremes("zz"), UNITS),
+    "Scenarios.classes": (lambda y: y.scenarios.classes("zz"), UNITS),
+    "Scenarios.class_shares": (lambda y: y.scenarios.class_shares("zz"), UNITS),
+}
+
+
+@pytest.mark.parametrize("name", UNKNOWN_IDS)
+def test_an_unknown_id_is_refused_with_those_that_exist(districts, name):
+    lookup, ids = UNKNOWN_IDS[name]
+    with pytest.raises(KeyError, match=f"(?s)`zz`.*{ids}") as refused:
+        lookup(districts)
+
+    assert isinstance(refused.value, cr.ReportError)
+
+
+def test_every_public_function_that_takes_an_id_is_given_an_unknown_one():
+    takers = {
+        name
+        for name, function in public_functions()
+        if {"unit", "who", "criterion", "node"} & set(inspect.signature(function).parameters)
+    }
+
+    # A form asks `questions`. `apply_wording` edits a definition, so it raises as `load` does.
+    assert takers - set(UNKNOWN_IDS) == {"write_form", "apply_wording", "Standings.get"}
+
+
+def test_a_wording_for_an_unknown_criterion_is_refused_with_those_that_exist(districts):
+    with pytest.raises(cr.SpecError, match=r"(?s)`zz`.*: files"):
+        cr.apply_wording(cr.definition(districts.bloc)["covenant"], "zz", "Mỗi lần vắng trừ 1 điểm")
+
+
+def test_the_winner_is_no_loser_under_its_title_and_a_loser_is_not_unknown(districts):
+    assert [districts.decided.of(who) for who in ("d2", "d1", "lan")] == [("flag",), (), ()]
+    with pytest.raises(cr.UnknownUnitError, match="did you mean `d2`"):
+        districts.decided.of("An Biên")
+
+
+def test_swapped_arguments_are_told(districts):
+    for swapped in (lambda: districts.decided.why("flag", "d2"), lambda: districts.decided.verdict("d2", "flag")):
+        with pytest.raises(KeyError, match=r"(?s)swapped.*why\('d2', 'flag'\).*verdict\('flag', 'd2'\)"):
+            swapped()
+
+
+def test_the_entries_of_a_criterion_are_found_without_its_content(districts):
+    for path in (["files"], ["work"], ["A", "files"], ["A", "files", "files"]):
+        assert sum(entry.points.exact for entry in districts.ledger.within(*path)) == 95
+
+
+def test_covenant_of_takes_every_term_of_a_covenant():
+    terms = {field.alias for field in attrs.fields(m.Covenant) if field.init} - {"contents"}
+
+    assert set(inspect.signature(cr.covenant_of).parameters) == terms | {"criteria", "registry"}

@@ -22,6 +22,7 @@ from attrs import astuple, frozen
 from covenant_rules._analysis.assumptions import Assumption, Draws, assumption_errors, steps
 from covenant_rules._analysis.scenario_totals import COMPARED, ScenarioTotals, Totals, as_intervals
 from covenant_rules._common.arguments import require_type
+from covenant_rules._common.by_id import unknown_id_error
 from covenant_rules._common.diagnostics import (
     SpecError,
     UnknownUnitError,
@@ -332,7 +333,12 @@ class _ByUnit(Mapping[str, _Value]):
         self._make = cache(make)
 
     def __getitem__(self, unit: UnitKey) -> _Value:
+        if unit not in self:
+            raise unknown_id_error(unit, self)
         return self._make(self._positions[unit_id(unit)])
+
+    def __contains__(self, unit: Any) -> bool:
+        return unit_id(unit) in self._positions
 
     def __iter__(self) -> Iterator[str]:
         return iter(self._positions)

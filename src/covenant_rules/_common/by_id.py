@@ -2,13 +2,21 @@
 
 from __future__ import annotations
 
+from collections.abc import Iterable
 from functools import cache
 from typing import Any, TypeVar
 
+from covenant_rules._common.diagnostics import UnknownIdError, unknown_name_diagnostic
 from covenant_rules._common.frozen import FrozenDict
 from covenant_rules._common.names import unit_id
 
 V = TypeVar("V")
+UNKNOWN_ID = "E552"
+
+
+def unknown_id_error(key: Any, known: Iterable[str]) -> UnknownIdError:
+    """Return the error for a *key* that is not among the *known* ids."""
+    return UnknownIdError(unknown_name_diagnostic(UNKNOWN_ID, None, id=unit_id(key), ids=known))
 
 
 class ById(dict[str, V]):
@@ -23,7 +31,7 @@ class ById(dict[str, V]):
 
     def __missing__(self, key: Any) -> V:
         if key not in self:  # `in` also tries the key as text
-            raise KeyError(key)
+            raise unknown_id_error(key, self)
         return self[unit_id(key)]
 
     def __contains__(self, key: Any) -> bool:

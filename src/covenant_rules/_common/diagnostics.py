@@ -418,7 +418,11 @@ class UnknownRuleError(CovenantError, LookupError):
     """A rule or sector is asked for that no loaded plugin supplies."""
 
 
-class UnknownUnitError(CovenantError, KeyError):
+class UnknownIdError(ReportError, KeyError):
+    """A criterion, an award or anything else is asked for by an id that nothing has."""
+
+
+class UnknownUnitError(UnknownIdError):
     """A unit is asked for that is not registered."""
 
 

@@ -14,6 +14,7 @@ from covenant_rules._common.frozen import FrozenDict
 from covenant_rules._common.language import Text, environment_language, word
 from covenant_rules._common.names import UnitKey, key_text
 from covenant_rules._engine.compiled.covenant import Covenant, criteria_of
+from covenant_rules._engine.compiled.node_ids import node_ids, unknown_node_error
 from covenant_rules._engine.compiled.titles import numbered_title
 from covenant_rules._engine.formula.interval import Interval
 
@@ -146,9 +147,7 @@ class Scorecard(_LazyDetails):
         # It is a heading, or else unknown.
         scores = [self.criteria[criterion.id] for criterion in criteria_of(self.filled, node)]
         if not scores:
-            error = KeyError(node)
-            error.add_note(f"the ids are: {', '.join([*self.contents, *self.criteria])}")
-            raise error
+            raise unknown_node_error(node, node_ids(self.filled))
         return Earned(
             points=reduce(add, (score.points for score in scores)),
             bonus=reduce(add, (score.bonus for score in scores)),

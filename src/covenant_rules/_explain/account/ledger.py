@@ -11,6 +11,7 @@ from typing import NamedTuple
 
 from attrs import field, frozen
 
+from covenant_rules._common.by_id import unknown_id_error
 from covenant_rules._common.deferred import DeferredField, defer_field
 from covenant_rules._common.language import Language, Text, environment_language, word
 from covenant_rules._common.memo import once_per_value
@@ -25,6 +26,7 @@ from covenant_rules._engine.compiled.covenant import (
     Line,
     criteria_of,
 )
+from covenant_rules._engine.compiled.node_ids import ids_in, require_node, unknown_node_error
 from covenant_rules._engine.compiled.printed_numbers import (
     format_figure,
     format_points,
@@ -158,10 +160,15 @@ class Ledger:
         return tuple(entry for entry in self.entries if not entry.of)
 
     def chapters(self, named: UnitKey | None = None) -> Iterator[Chapter]:
-        """Yield the contents with their criteria, or only the content, heading or criterion that is *named*."""
+        """Yield the contents with their criteria, or only the content, heading or criterion that is *named*.
+
+        Raises:
+            KeyError: the covenant has no such part.
+        """
         shown = list(self.card.filled.criteria)
         if named is not None:
             named = key_text(named)
+            require_node(self.card.filled, named)
             shown = criteria_of(self.card.filled, named)
         shown_ids = {criterion.id for criterion in shown}
         # Group the entries by (content, criterion), or by (content,) for a content's own steps.
@@ -214,8 +221,14 @@ class Ledger:
         return self.card.filled.rounding.decimals
 
     def within(self, *of: UnitKey) -> tuple[Entry, ...]:
-        """Return the entries of a content, or of a heading or criterion in it, with all that is inside."""
-        path = tuple(map(key_text, of))
+        """Return the entries of a content, or of a heading or criterion in it, with all that is inside.
+
+        The id of the content may be left out.
+
+        Raises:
+            KeyError: the covenant has no such part, or not inside the one before it.
+        """
+        path = self._full_path(tuple(map(key_text, of)))
         paths = {path}
         match path:
             case (content, part):
@@ -225,6 +238,29 @@ class Ledger:
                     criteria = criteria_of(self.card.filled, part)
                     paths = {(content, criterion.id) for criterion in criteria}
         return tuple(entry for entry in self.entries if entry.of[: len(path)] in paths)
+
+    def _full_path(self, path: tuple[str, ...]) -> tuple[str, ...]:
+        """Return *path* from its content on. Refuse it unless it leads over a part of that content to a line."""
+        if not path:
+            return path
+        require_node(self.card.filled, path[0])
+        ids_by_content = {content.id: ids_in(content) for content in self.card.filled.contents}
+        if path[0] not in ids_by_content:
+            content = next(content for content, ids in ids_by_content.items() if path[0] in ids)
+            path = (content, *path)
+        if len(path) > 1 and path[1] not in ids_by_content[path[0]]:
+            raise unknown_node_error(path[1], ids_by_content[path[0]])
+        if rest := path[2:]:
+            # A line that gives this unit nothing may have no entry, and a group of lines has only its entries.
+            criteria = criteria_of(self.card.filled, path[1])
+            known = [line.id for criterion in criteria for line in criterion.lines]
+            for entry in self.entries:
+                if entry.of[:2] == path[:2]:
+                    known += entry.of[2:]
+            for name in rest:
+                if name not in known:
+                    raise unknown_id_error(name, dict.fromkeys(known))
+        return path
 
 
 def build_ledger(bloc: Bloc, card: Scorecard) -> Ledger:

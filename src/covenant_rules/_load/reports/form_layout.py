@@ -18,7 +18,7 @@ from operator import attrgetter
 from attrs import evolve, field, frozen
 
 from covenant_rules._common.arguments import require_type
-from covenant_rules._common.diagnostics import ReportError
+from covenant_rules._common.diagnostics import UnknownUnitError
 from covenant_rules._common.language import Language, Text, number_text, say, word
 from covenant_rules._common.memo import once_per_value
 from covenant_rules._common.names import UnitKey, unit_id
@@ -304,12 +304,12 @@ def require_reporting_unit(bloc: Bloc, unit: str) -> str:
     """Return *unit*, which must be one that reports.
 
     Raises:
-        ReportError: no such unit is registered.
+        UnknownUnitError: no such unit is registered.
     """
     reporters = Vocabulary.of(bloc).reporters
     if unit not in reporters:
         titles = {name: registration.title for name, registration in reporters.items()}
-        raise ReportError(unknown_unit_error(unit, titles))
+        raise UnknownUnitError(unknown_unit_error(unit, titles))
     return unit
 
 

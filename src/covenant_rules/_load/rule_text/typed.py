@@ -16,7 +16,13 @@ from typing import Any
 from attrs import evolve, frozen
 
 from covenant_rules._common.arguments import require_type
-from covenant_rules._common.diagnostics import Diagnostic, Span, SpecError, diagnostic
+from covenant_rules._common.diagnostics import (
+    Diagnostic,
+    Span,
+    SpecError,
+    diagnostic,
+    unknown_name_diagnostic,
+)
 from covenant_rules._common.language import say
 from covenant_rules._common.names import UnitKey, key_text
 from covenant_rules._engine.formula.quantity import unambiguous_text
@@ -113,7 +119,8 @@ def apply_wording(
             if warnings is not None:
                 warnings += assumptions
             return changed
-    raise SpecError(diagnostic(NO_SUCH_CRITERION, criterion=criterion))
+    ids = [key_text(body.get("id")) for body in scored_criteria(changed.get("contents"))]
+    raise SpecError(unknown_name_diagnostic(NO_SUCH_CRITERION, None, criterion=criterion, ids=ids))
 
 
 def scored_criteria(nodes: object) -> Iterator[Document]:

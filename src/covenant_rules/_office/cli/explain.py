@@ -15,15 +15,10 @@ from covenant_rules._analysis.gains import compute_gains
 from covenant_rules._analysis.goals import Goal, seek_goal
 from covenant_rules._analysis.reasons import find_loss_reasons
 from covenant_rules._common.atomic_write import check_writable
-from covenant_rules._common.diagnostics import (
-    ReportError,
-    diagnostic,
-    did_you_mean,
-    unknown_name_diagnostic,
-)
+from covenant_rules._common.diagnostics import ReportError, diagnostic, unknown_name_diagnostic
 from covenant_rules._common.language import Language, word
 from covenant_rules._engine.compiled.bloc import Bloc
-from covenant_rules._engine.compiled.covenant import criteria_of
+from covenant_rules._engine.compiled.node_ids import require_node
 from covenant_rules._engine.formula.quantity import number_from_text
 from covenant_rules._engine.scoring.score import score
 from covenant_rules._engine.scoring.standing import Standings
@@ -55,7 +50,6 @@ from covenant_rules._office.narrative.advice import (
 WORD = ".docx"
 PAGE = ".html"
 
-UNKNOWN_CRITERION = "E515"
 NOTES_DO_NOT_APPLY = "E574"
 UNKNOWN_CLASS = "E870"
 
@@ -118,7 +112,8 @@ def explain_command(  # noqa: PLR0913  (one argument is one option of the comman
     with opened(Files.of(path, reports=reports), language=language, with_advice=is_page) as bloc:
         standings = score(bloc, stage=stage)
     unit = known_unit(unit, {result.card.unit: result.card.title for result in standings})
-    _check_criterion(bloc, criterion)
+    if criterion is not None:
+        require_node(bloc.covenant, criterion)
     if out is not None:
         # A file holds the account alone, without advice.
         _write_file(out, standings, unit, document_language(lang), path, templates)
@@ -188,17 +183,6 @@ def _closing_remarks(
     remarks += ties_by_unit(standings).get(unit, ())
     remarks += awaited_data_notes(bloc, [standings[unit].card])
     return "".join(f"{remark.in_(language)}\n" for remark in remarks)
-
-
-def _check_criterion(bloc: Bloc, name: str | None) -> None:
-    """Refuse the id of a content or criterion that the covenant does not have."""
-    nodes = bloc.covenant.nodes
-    # A heading is not among the nodes, but is known by the criteria under it.
-    if name is not None and name not in nodes and not criteria_of(bloc.covenant, name):
-        suggestion = did_you_mean(name, nodes)
-        raise ReportError(
-            diagnostic(UNKNOWN_CRITERION, node=name, nodes=", ".join(nodes), suggestion=suggestion)
-        )
 
 
 def _write_file(
