@@ -96,7 +96,7 @@ def test_a_program_gets_a_units_reasons():
 
     assert "✗ Required: ranks first. Actual: rank 2." in conclusions.why("b", language="en")
     assert conclusions.why("b") == conclusions.why("b", "flag")
-    with pytest.raises(KeyError, match="'z'"):
+    with pytest.raises(KeyError, match="`z`"):
         conclusions.why("z")
 
 

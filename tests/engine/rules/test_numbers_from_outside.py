@@ -175,6 +175,22 @@ def test_a_price_behind_the_level_that_a_rule_is_given_counts_at_the_next_call()
     assert cr.evaluate(criterion, {"grade": "poor"}).points == 7
 
 
+def test_a_number_that_changes_while_its_rule_is_traced_counts_at_the_next_call():
+    table = {"each": 2}
+    criterion, sector = criterion_with(lambda: table["each"])
+    build_rule = sectors.build_rule
+
+    def build_and_raise_the_price(*arguments, **keywords):
+        rule = build_rule(*arguments, **keywords)
+        table["each"] = 3
+        return rule
+
+    with patch.object(sectors, "build_rule", build_and_raise_the_price):
+        cr.Registry.of(sector)
+
+    assert by_evaluate(criterion, None) == 7
+
+
 def test_a_year_is_recorded_with_its_own_number_whatever_was_loaded_since():
     office = ContextVar("price", default=2)
     criterion, sector = criterion_with(office.get)

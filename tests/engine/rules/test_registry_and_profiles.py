@@ -179,7 +179,7 @@ def test_a_sector_is_imported_when_it_is_named(install):
     assert first["parks.full"].points(points=2) == 2
     assert "zz_parks_plugin" in sys.modules
     assert "zz_wards_plugin" not in sys.modules
-    assert Registry.discover().sector("parks") is first.sector("parks")
+    assert Registry.discover()["parks.full"] is first["parks.full"]
 
 
 def test_another_api_is_incompatible(install):

@@ -421,10 +421,11 @@ Total: 12.1
 
 def test_one_criterion_or_content_alone(rich):
     """Asked for a criterion, the account tells it inside its content; asked for a content, all in it, with
-    what the content itself changes; no total stands below. What the sheet does not have is empty."""
+    what the content itself changes; no total stands below. What the sheet does not have is refused."""
     assert rich.text("vi", "1.1", arithmetic=True) == ONE_CRITERION
     assert rich.text("en", "2", arithmetic=True) == ONE_CONTENT
-    assert rich.text("en", "9", arithmetic=True) == "Trial\nUnit A\n\n"
+    with pytest.raises(KeyError, match="E515"):
+        rich.text("en", "9", arithmetic=True)
 
 
 ONE_CRITERION = """\

@@ -34,13 +34,21 @@ class RuleReader:
             latest_rule, surroundings = self._latest
             if not surroundings.may_have_changed():
                 return latest_rule
-        # They are noted first, so that a change during the tracing shows at the next call.
-        surroundings = Surroundings.of(self.function)
-        rule = self._trace()
+        rule, surroundings = self._trace_and_watch()
         if rule == latest_rule:
             rule = latest_rule
         self._latest = (rule, surroundings)
         return rule
+
+    def _trace_and_watch(self) -> tuple[Rule, Surroundings]:
+        # The surroundings are noted first, so that a change by another thread during the tracing is not missed.
+        surroundings = Surroundings.of(self.function)
+        rule = self._trace()
+        # The function may have changed them itself, as by counting its calls, which leaves its formula alone.
+        is_changed = not surroundings.is_opaque and surroundings.may_have_changed()
+        if is_changed and self._trace() == rule:
+            surroundings = Surroundings.of(self.function)
+        return rule, surroundings
 
     @property
     def was_read(self) -> bool:
