@@ -30,7 +30,7 @@ from covenant_rules._engine.formula.quantity import (
     to_exact_number,
 )
 from covenant_rules._engine.formula.tracer.called_rules import DECLARED_AS
-from covenant_rules._engine.formula.tracer.copying import is_of_the_library
+from covenant_rules._engine.formula.tracer.copying import as_declared, is_of_the_library
 from covenant_rules._engine.formula.tracer.source import keep_source
 from covenant_rules._engine.rules.editions import bare_names, edition_name
 from covenant_rules._engine.rules.lazy import LazyRules, RuleReader
@@ -72,6 +72,7 @@ class RuleDraft:
 
     name: str
     edition: int
+    function: Callable[..., object]
     read: Callable[..., Rule]
     _readers: dict[tuple[str, Origin], RuleReader] = field(
         factory=dict, init=False, eq=False, repr=False
@@ -79,7 +80,7 @@ class RuleDraft:
 
     def reader(self, rule_id: str, origin: Origin) -> RuleReader:
         """Return the reader of the rule, which all registries that hold its sector share."""
-        new = RuleReader(partial(self.read, rule_id, origin=origin))
+        new = RuleReader(as_declared(self.function), partial(self.read, rule_id, origin=origin))
         return self._readers.setdefault((rule_id, origin), new)
 
 
@@ -245,7 +246,7 @@ class Sector:
             )
             # A trailing `_` lets a second edition, or a rule named like an import, have a function of its own.
             name = function.__name__.rstrip("_")
-            self.drafts.append(RuleDraft(name, edition, read))
+            self.drafts.append(RuleDraft(name, edition, function, read))
             _mark_as_rule(function, wrapper, DeclaredName(f"{self.id}.{name}@{edition}", self))
             return wrapper
 
@@ -517,19 +518,21 @@ def load_sector(sector: Sector, origin: Origin, *, lazy: bool = False) -> Loaded
     for ready in sector.ready:
         problems += check_ready(ready)
     problems += check_wholes(sector.id, sector.measures)
-    # Each edition gets a function that reads it. Unless *lazy*, that is called now, so that all faults show at once.
+    # Each edition gets a reader. Unless *lazy*, a new one is called now, so that all faults show at once.
     editions: dict[str, RuleReader] = {}
+    read: dict[RuleReader, Rule] = {}
     for draft in sector.drafts:
         rule_id = f"{sector.id}.{draft.name}"
         name = f"{rule_id}@{draft.edition}"
         if name in editions:  # declared twice
             problems.append(diagnostic("P102", name=rule_id))
             continue
-        editions[name] = draft.reader(rule_id, origin)
-        if lazy:
+        reader = draft.reader(rule_id, origin)
+        editions[name] = reader
+        if lazy or reader.was_read:
             continue
         try:
-            editions[name]()  # traces and proves the rule, which its reader then remembers
+            read[reader] = reader.read()
         except CovenantError as error:
             problems += error.diagnostics
     if problems:
@@ -541,10 +544,10 @@ def load_sector(sector: Sector, origin: Origin, *, lazy: bool = False) -> Loaded
         sector.id,
         _dated(Text(vi=sector.vi, en=sector.en), sector.until),
         origin,
-        LazyRules(rules),
+        LazyRules(rules, read),
         FrozenDict({measure.id: measure for measure in sector.measures}),
         FrozenDict({profile.id: profile for profile in sector.profiles}),
-        LazyRules(editions),
+        LazyRules(editions, read),
         sector.until,
         FrozenDict({ready.id: ready for ready in sector.ready}),
     )
