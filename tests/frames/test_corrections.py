@@ -67,8 +67,8 @@ def outcome(scores, stage):
     return {
         "types": scores.table.schema,
         "rows": scores.table.rows(),
-        # A folder names a second bloc at the first figure of its stage, which may stand in another row.
-        "bad": {(cell.unit, cell.found.code, cell.found.code == "E641" or cell.row) for cell in scores.bad},
+        # A folder names a second bloc or a new name at the first figure of its stage, which may stand in another row.
+        "bad": {(cell.unit, cell.found.code, cell.found.code in ("E641", "E546") or cell.row) for cell in scores.bad},
         "nothing to correct": [w.message("en") for w in of_stages],
         "authorities": sorted(
             w.message("en")
@@ -90,7 +90,7 @@ def both_ways(seed):
 
 
 @pytest.mark.bulk
-@pytest.mark.parametrize("seed", [*range(40), 73, 141])  # the last two have absent namesakes
+@pytest.mark.parametrize("seed", [*range(40), 73, 141, 156])  # absent namesakes, and a newcomer beside blanks
 def test_corrections_are_the_same_in_both_ways(seed):
     in_columns, by_unit = both_ways(seed)
     assert in_columns == by_unit
@@ -166,23 +166,36 @@ def test_neither_bloc_that_a_unit_names_is_ranked_without_it(way, blocs, is_rank
 @pytest.mark.parametrize(
     ("last_row", "is_doubtful"),
     [
-        *(({"unit": name}, True) for name in ("An Bìn", "An Bìnhh", "An Bìmh", "An Bìhn", "An Bính", "Xã An Binh")),
+        *(({"unit": name}, True) for name in ("An Bìn", "A.Bình", "An Bình 2", "Phòng B")),
+        ({"unit": "An Bìn", "rate": "", "waiver:b/2": "Hội đồng"}, True),
         ({"unit": "An Bìn", "rate": "", "not_applicable:b": "có"}, True),
+        ({"unit": "An Bìn", "not_applicable:b": "không"}, True),
+        ({"unit": "An Bìn", "rate": "", "agreed:a": 30}, True),
         ({"unit": "An Bìn", "late": 0}, False),  # it reports late, and gives most figures
-        ({"unit": "An Bìn", "bloc": "y"}, False),
-        ({"unit": "An Bình 2"}, False),
-        ({"unit": "Phòng B"}, False),
-        ({"unit": "Tân Phú"}, False),
+        ({"unit": "An Bìn", "rate": "", "points:a": 30, "points:b": 30}, False),
+        ({"unit": "An Bìn", "not_applicable:b": "có"}, False),
+        ({"unit": "An Bìn", "rate": ""}, False),
     ],
 )
-def test_a_few_figures_under_a_new_name_one_slip_away_may_be_a_correction(way, shape, last_row, is_doubtful):
+def test_a_few_figures_under_a_new_name_may_be_a_correction(way, shape, last_row, is_doubtful):
     figures = {"bloc": "x", "stage": "self", "rate": 50, "late": 0, "done": 0, TARGET: 100}
     rows = [{"unit": unit, **figures} for unit in ("An Bình", "Phòng A")]
-    rows.append({"bloc": "x", "stage": "final", "rate": 80} | last_row)
+    rows.append({"bloc": "x", "stage": "final", "rate": 80, "note": "Hội nghị"} | last_row)
     with replaced(way):
         scores = cr.score(covenant(periods=False), frame(shape(rows)), stage="final")
-    refused = {("An Bình", "E527"), (last_row["unit"], "E527")} if is_doubtful else set()
+    refused = {(last_row["unit"], "E546")} if is_doubtful else set()
     assert {(cell.unit, cell.found.code) for cell in scores.bad} == refused
+
+
+@pytest.mark.parametrize("way", [ONLY_COLUMNS, UNIT_BY_UNIT], ids=["columns", "by unit"])
+@pytest.mark.parametrize(("periods", "codes"), [(["h2"], []), (["h1", "h2"], []), (["h1"], ["E546"])])
+def test_a_new_name_may_have_joined_during_the_year(way, periods, codes):
+    figures = {"rate": 50, "late": 0, "done": 0, TARGET: 100}
+    rows = [{"unit": "An", "stage": "self", "period": period, **figures} for period in WEIGHTS]
+    rows += [{"unit": "Ba", "stage": "final", "period": period, **figures} for period in periods]
+    with replaced(way):
+        scores = cr.score(covenant(periods=True), frame(rows), stage="final")
+    assert [cell.found.code for cell in scores.bad] == codes
 
 
 if __name__ == "__main__":

@@ -103,7 +103,7 @@ def test_a_correction_under_another_spelling_is_named(name, expected):
 def test_a_correction_under_a_misspelt_name_is_refused_until_both_are_registered():
     sheet = RATES | {"corrects": {"appraised": "self"}}
     table = "unit,stage,on_time,pleased\nAn Bình,self,100,100\nAn Bìn,appraised,50,".encode()
-    with pytest.raises(cr.CovenantError, match="E527") as refusal:
+    with pytest.raises(cr.CovenantError, match="E546") as refusal:
         cr.load(sheet, reports=table)
     assert len(refusal.value.bloc.registrations) == 2
 

@@ -301,3 +301,32 @@ def test_a_button_is_offered_only_where_it_can_act(bloc):
     head.approve("xa-a")
     offered = ["Trả lại phiếu" in person.get("units/xa-a").text for person in (head, bloc.enter("@appraiser"))]
     assert offered == [True, False]
+
+
+@pytest.mark.slow
+def test_an_appraiser_strikes_a_task_on_the_form_but_a_file_must_name_it(database):
+    head = account("lanh-dao", (None, "admin", ""))
+    year = head.open_year("Văn phòng", "nghi-dinh-335").year
+    head.change("setup/units", {"names": "Lê An", "post": "chuyen-mon"})
+    month = year.rounds.get(period="t1")
+    clerk = account("le-an", (year, "unit", "le-an")).at(month)
+    appraiser = account("tham-dinh", (year, "appraiser", "")).at(month)
+
+    def row(position, name, number):
+        task = {"task": name, "coefficient": number and "1", "assigned": number, "done": number}
+        task |= dict.fromkeys(("defects", "late"), number and "0")
+        return {f"{column}:tasks:work@t1:{position}": text for column, text in task.items()}
+
+    def uploaded(*rows):
+        table = "\n".join(["unit,period,task,coefficient,assigned,done,defects,late", *rows])
+        return appraiser.post("units/le-an/upload", {"report": upload("sua.csv", table)}).text
+
+    clerk.submit("units/le-an", row(0, "Kế hoạch", "5") | row(1, "Báo cáo", "5"), having="seen")
+    cut = "le-an,t1,Kế hoạch,1,5,2,0,0"
+    assert "thiếu “Báo cáo”" in uploaded(cut)
+    assert "Đã điền 1 mục" in uploaded(cut, "le-an,t1,Báo cáo,1,0,0,0,0")
+
+    appraiser.submit("units/le-an", row(1, "", "") | {"note:tasks:work@t1": "không giao"}, having="seen")
+
+    exported = head.at(month).export().read("nhiem-vu.csv").decode().splitlines()
+    assert exported[-2:] == ["le-an,work,t1,Kế hoạch,1,5,5,0,0,final", "le-an,work,t1,Báo cáo,1,0,0,0,0,final"]

@@ -140,3 +140,61 @@ def test_check_keeps_the_warnings_of_rows_and_frames(table) -> None:
     for rows, code in ((tasks, "W507"), (points, "W512")):
         problems = cr.check(SHEET.encode(), registrations=UNITS.encode(), reports=table(rows))
         assert code in [problem.code for problem in problems]
+
+
+def corrected_list(*later: str) -> bytes:
+    """Return two finished tasks of five items at `self`, and the *later* rows of a stage, task, assigned and done."""
+    rows = ["self,Kế hoạch,5,5", "self,Báo cáo,5,5", *later]
+    return "\n".join(
+        ["unit,coefficient,defects,late,stage,task,assigned,done", *(f"lan,1,0,0,{row}" for row in rows)]
+    ).encode()
+
+
+CORRECTING = f"{SHEET}corrects: {{final: review, review: self}}".encode()
+
+
+@pytest.mark.parametrize(
+    ("later", "total"),
+    [
+        (["final,Báo cáo,5,2"], None),
+        (["final,Báo cáo,5,2", "final,Đề án,5,5"], None),
+        (
+            [
+                "review,Kế hoạch,5,5",
+                "review,Báo cáo,5,5",
+                "review,Báo cáo,2,1",
+                "final,Kế hoạch,5,5",
+                "final,Báo cáo,5,2",
+            ],
+            None,
+        ),
+        (["final,báo  cáo,5,2", "final,Kế hoạch,5,5"], 49),
+        (["final,Báo cáo,5,2", "final,Kế hoạch,0,0"], 28),
+        (["review,Báo cáo,5,5", "review,Kế hoạch,0,0", "final,Báo cáo,5,2"], 28),
+        (["final,Báo cáo,5,2", "final,Kế hoạch,5,5", "final,Đề án,10,9"], 56),
+    ],
+)
+def test_a_correcting_list_names_every_earlier_task(later, total, tmp_path):
+    table = corrected_list(*later)
+    (tmp_path / "tasks.csv").write_bytes(table)
+    errors = [] if total else ["E545"]
+
+    for reports in (tmp_path / "tasks.csv", pl.read_csv(table).to_dicts()):
+        problems = cr.check(CORRECTING, reports=reports)
+        assert [problem.code for problem in problems if problem.severity == "error"] == errors
+    scores = cr.score(cr.load(CORRECTING), pl.read_csv(table), stage="final")
+    assert [cell.found.code for cell in scores.bad] == errors
+    assert scores.table["total"].to_list() == [total]
+
+
+def test_a_stage_that_corrects_none_has_its_own_list():
+    bloc = cr.load(SHEET.encode(), reports=corrected_list("final,Báo cáo,5,2"))
+
+    assert cr.score(bloc, stage="final")["lan"].total == 28
+
+
+def test_a_year_with_a_partial_list_opens_to_be_mended():
+    with pytest.raises(cr.SpecError, match="“Kế hoạch”") as refusal:
+        cr.load(CORRECTING, reports=corrected_list("final,Báo cáo,5,2"))
+
+    assert [report.values["work.done"] for report in refusal.value.bloc.reports] == [10, 2]

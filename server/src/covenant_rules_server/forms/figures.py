@@ -28,6 +28,7 @@ from covenant_rules_server.state.snapshots import Snapshot
 from covenant_rules_server.state.targets import AMOUNT, own_title, slot_key
 from covenant_rules_server.wording import language, unpadded, written
 
+TASK_LEFT_OUT = "E545"
 # An Excel form was made before the covenant was edited: an answer was not carried over, or was despite the edit.
 CARRYING_WARNINGS = ("W940", "W941")
 COEFFICIENT = cr.Quantity("number", low=0, high=1_000, decimals=None)
@@ -157,6 +158,8 @@ class ReportUploadForm(forms.Form):
     def __init__(self, files: Any, snapshot: Snapshot, unit: str, stage: str) -> None:
         super().__init__({}, files)
         self.bloc = snapshot.rules.reading_bloc
+        self.names = snapshot.rules.names
+        self.answers = snapshot.answers(unit)
         self.unit = unit
         self.stage = stage
         self.warnings = ""
@@ -179,7 +182,19 @@ class ReportUploadForm(forms.Form):
         if not stages:
             problem = _("Tệp không có số liệu nào của đơn vị này.")
             raise forms.ValidationError(f"{problem}\n{self.warnings}".strip())
-        return stages[0] if self.stage == SELF else stages[-1]
+        if self.stage == SELF:
+            return stages[0]
+        self._require_whole_lists(stages[-1])
+        return stages[-1]
+
+    def _require_whole_lists(self, uploaded: Mapping[str, Answer]) -> None:
+        """Refuse an appraiser's list that lacks one of the unit's own tasks, which may be struck or unchanged."""
+        for key in filter(tasks.is_task_list, uploaded):
+            if names := tasks.left_out(self.answers.shown(SELF, key).value, uploaded[key].value):
+                texts = {"unit": self.unit, "task": names[0], "earlier": _("tự chấm"), "count": len(names)}
+                values = {name: cr.Text.same(str(text)) for name, text in texts.items()}
+                refusal = cr.Diagnostic(TASK_LEFT_OUT, values=values)
+                raise forms.ValidationError(explain([refusal], names=self.names))
 
 
 def _explain_file_warnings(warnings: Sequence[cr.Diagnostic]) -> str:

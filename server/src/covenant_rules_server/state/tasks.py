@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import json
+from collections import Counter
 from collections.abc import Iterable, Mapping
 
 from django.utils.translation import gettext_lazy as _
@@ -20,6 +21,7 @@ COLUMNS = {
     "defects": _("Lần sai sót"),
     "late": _("Lần trễ hạn"),
 }
+COUNTS = ("assigned", "done", "defects", "late")
 
 
 def task_key(task_list: str, period: str | None) -> str:
@@ -47,6 +49,31 @@ def task_rows(unit: str, key: str, value: str) -> list[dict[str, str]]:
     """Return the rows of a figure as the library takes them."""
     parsed = Key.parse(key)
     return [{"unit": unit, "list": parsed.name, "period": parsed.period, **task} for task in load_tasks(value)]
+
+
+def left_out(earlier: str, later: str) -> list[str]:
+    """Return the names of the tasks that an *earlier* list counts, and that a *later* one has no row for."""
+    rows_left = Counter(_name_key(task) for task in load_tasks(later))
+    names = []
+    for task in load_tasks(earlier):
+        if any(task[column] != "0" for column in COUNTS):
+            rows_left[_name_key(task)] -= 1
+            if rows_left[_name_key(task)] < 0:
+                names.append(task["task"])
+    return names
+
+
+def with_struck_tasks(earlier: str, later: str) -> str:
+    """Return the *later* list with a row of zeros for each task that it has struck from the *earlier* one.
+
+    A form always holds a whole list. In a file, a task that is left out could also be unchanged.
+    """
+    struck = ({"task": name, "coefficient": "1", **dict.fromkeys(COUNTS, "0")} for name in left_out(earlier, later))
+    return dump_tasks([*load_tasks(later), *struck]) if later else ""
+
+
+def _name_key(task: Mapping[str, str]) -> str:
+    return " ".join(task["task"].split()).casefold()
 
 
 def value_text(key: str, value: str) -> str:

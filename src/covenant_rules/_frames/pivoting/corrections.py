@@ -5,25 +5,20 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterator, Mapping, Sequence
+from collections.abc import Iterator, Mapping
 from typing import NamedTuple
 
 import numpy as np
 import polars as pl
 
 from covenant_rules._common.diagnostics import NumberError, diagnostic
-from covenant_rules._frames.exact.arrays import Ints, Mask
+from covenant_rules._frames.exact.arrays import Ints
 from covenant_rules._frames.not_plain import NotPlainError
-from covenant_rules._frames.pivoting.unit_rows import Units
-from covenant_rules._frames.reading.cells import BadCell, Finding
-from covenant_rules._frames.reading.names import OF_THE_YEAR, POINT_KINDS, ColumnMeaning, Kind
+from covenant_rules._frames.reading.cells import Finding
+from covenant_rules._frames.reading.names import POINT_KINDS, ColumnMeaning, Kind
 from covenant_rules._frames.reading.sources import ROW
-from covenant_rules._frames.reading.spellings import NO_BLOC_NUMBER, bloc_numbers
 from covenant_rules._load.reports.corrected_stages import CHANGED_AUTHORITY
-from covenant_rules._load.reports.likely_slips import SIMILAR_UNITS
-from covenant_rules._load.tabular.cells import BLOC, UNIT
 from covenant_rules._load.tabular.grid import cell_text
-from covenant_rules._load.tabular.plausibility import likely_misspelt_corrections
 from covenant_rules._load.tabular.special_answers import row_holds
 
 
@@ -84,47 +79,6 @@ def _decides_other_time(earlier: StageCells, corrections: StageCells, rows: pl.D
             ):
                 return True
     return False
-
-
-def misspelt_corrections(
-    by_stage: Sequence[StageCells], rows: pl.DataFrame, units: Units, stage_of: Ints
-) -> Iterator[tuple[int, BadCell]]:
-    """Refuse an unregistered unit whose rows may be corrections for another, and that other, each at its first row."""
-    figures = [
-        (stage, placed)
-        for stage, cells in enumerate(by_stage)
-        for placed in cells.values()
-        if placed.meaning.kind not in OF_THE_YEAR
-    ]
-
-    def reported(unit: int) -> set[tuple[int, str]]:
-        return {
-            (stage, meaning.name)
-            for stage, (meaning, column, positions) in figures
-            if positions[unit] < len(rows) and cell_text(rows[column][int(positions[unit])])
-        }
-
-    is_new = np.ones(len(units.table), bool)
-    is_earliest = stage_of == stage_of.min(initial=len(by_stage))
-    is_new[units.unit_of[is_earliest & units.has_owner]] = False
-    # The names are compared in Python, so first set aside the units that report late in full, and all other blocs.
-    is_given: dict[str, Mask] = {}
-    for _, (meaning, _column, positions) in figures:
-        is_given[meaning.name] = (positions < len(rows)) | is_given.get(meaning.name, False)
-    counts = sum(is_given.values())
-    newcomers = np.flatnonzero(is_new & (counts > 0) & (2 * counts <= len(is_given))).tolist()
-    if not newcomers:
-        return
-    numbers = bloc_numbers(units.table[BLOC])
-    is_compared = np.isin(numbers, [NO_BLOC_NUMBER, *numbers[newcomers]])
-    compared = np.flatnonzero(is_compared | (NO_BLOC_NUMBER in numbers[newcomers])).tolist()
-    names = dict(zip(compared, map(cell_text, units.table[UNIT][compared]), strict=True))
-    blocs = {unit: numbers[unit] for unit in compared if numbers[unit] != NO_BLOC_NUMBER}
-    for unit, near in likely_misspelt_corrections(newcomers, names, blocs, reported):
-        error = diagnostic(SIMILAR_UNITS, unit=names[unit], near=names[near])
-        for each in (unit, near):
-            position = int(np.argmax((units.unit_of == each) & units.has_owner))
-            yield position, BadCell(rows[ROW][position] + 1, UNIT, names[each], error)
 
 
 def changed_authorities(

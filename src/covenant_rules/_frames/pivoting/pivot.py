@@ -11,12 +11,8 @@ from collections.abc import Iterable, Mapping, Sequence
 import polars as pl
 from attrs import frozen
 
-from covenant_rules._frames.pivoting.corrections import (
-    StageCells,
-    changed_authorities,
-    laid_over,
-    misspelt_corrections,
-)
+from covenant_rules._frames.pivoting.corrections import StageCells, changed_authorities, laid_over
+from covenant_rules._frames.pivoting.newcomers import doubtful_newcomers
 from covenant_rules._frames.pivoting.placing import Placer, headings_of
 from covenant_rules._frames.pivoting.unit_rows import Units, units_of
 from covenant_rules._frames.reading.cells import BadCell, Finding
@@ -97,7 +93,7 @@ def pivot(
             cells = laid_over(in_force[-1], cells, rows)
         in_force.append(cells)
     if len(stages) > 1 and not registry.bloc.registrations:
-        refusals += misspelt_corrections(by_stage, rows, units, stage_of)
+        refusals += doubtful_newcomers(by_stage, rows, units, stage_of, registry.bloc.covenant)
 
     # Programs rely on the types of names and blocs: text in these cases, and else as they gave them.
     is_completed = source.cells <= SMALL_CELLS and (units.has_filled_blocs or has_equal_repeats)

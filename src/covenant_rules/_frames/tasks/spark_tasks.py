@@ -176,6 +176,8 @@ def summed_tasks(bloc: Bloc, tasks: pa.Table) -> pa.Table:
     """
     vocabulary = Vocabulary.of(bloc)
     try:
+        if bloc.covenant.corrects:  # only the readers of a folder compare the tasks of two stages
+            raise NotPlainError  # noqa: TRY301
         table = TaskTable(Source.of(as_frame(tasks, vocabulary)), vocabulary)
         tables_by_first_row = {0: table}
         sums = task_sums(tables_by_first_row, vocabulary)

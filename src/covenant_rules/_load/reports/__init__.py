@@ -5,6 +5,7 @@ the special rows through `special_rows.py`, and makes reports of the drafts. `se
 entered points cover another entry. `consistency.py` then checks what several cells say together, and `likely_slips.py`
 warns of valid cells that are probably wrong. Larger checks have their own files, such
 as `outliers.py` (a figure far from those of other units) and `far_results.py` (far from its target).
+`corrected_tasks.py`, `newcomers.py` and `merger_losses.py` refuse corrections and mergers that give only a part.
 `form_layout.py` decides the rows of a form.
 
 - A *key* says what a value is, as a report's column `measure` does: a measure (`late`), a measure in a period

@@ -10,7 +10,7 @@ Some cells need more than themselves:
 
 from __future__ import annotations
 
-from collections import defaultdict
+from collections import Counter, defaultdict
 from collections.abc import Iterable, Iterator, Sequence
 from contextlib import suppress
 from fractions import Fraction
@@ -45,6 +45,7 @@ from covenant_rules._engine.scoring.possible_points import points_by_figures
 from covenant_rules._load.reports.absent_zeros import check_absent_zeros
 from covenant_rules._load.reports.consistency import check_reports
 from covenant_rules._load.reports.corrected_stages import complete_corrections
+from covenant_rules._load.reports.corrected_tasks import check_corrected_lists
 from covenant_rules._load.reports.drafts import AMBIGUOUS_NAME, Draft, Drafts
 from covenant_rules._load.reports.likely_slips import (
     check_percentages,
@@ -131,9 +132,7 @@ def attach_reports(
     gathered = draft_reports(vocabulary, unread.watched(cells) if unread else cells, problems)
     # Without registrations, a misspelt name makes a new unit. Once figures are inherited, both names seem to report.
     are_registered = vocabulary.unit_titles and not are_units_new
-    similar_units = (
-        [] if are_registered else list(check_units(list(gathered), bloc.covenant.corrects))
-    )
+    similar_units = [] if are_registered else list(check_units(list(gathered), bloc.covenant))
     completed = complete_corrections(gathered, bloc, problems)
     drafts = {(draft.unit, draft.stage): draft for draft in completed}
     reports = tuple(draft.report() for draft in drafts.values())
@@ -422,6 +421,13 @@ class _Builder:
         for _, bundle in self.task_bundles.pop(draft, ()):
             self.take_all(bundle.cells())
 
+    def _unbundle_corrected_tasks(self) -> None:
+        """Take the tasks of each unit that has some at several stages one by one, since their names are compared."""
+        stages = Counter(draft.unit for draft in self.with_single_tasks.union(self.task_bundles))
+        for draft in list(self.task_bundles):
+            if stages[draft.unit] > 1:
+                self._unbundle_tasks(draft)
+
     def _take_summed_tasks(self) -> None:
         """Put the bundles of tasks into their drafts; take them apart where a sum was also reported as a figure."""
         for draft, bundles in list(self.task_bundles.items()):
@@ -477,6 +483,8 @@ class _Builder:
         """Take all that was kept back, and give each stage and bloc one spelling."""
         if self.waiting:
             self._take_waiting()
+        if self.vocabulary.covenant.corrects:
+            self._unbundle_corrected_tasks()
         self._take_summed_tasks()
         if self.tasks:
             self._sum_tasks()
@@ -657,7 +665,8 @@ class _Builder:
     def _sum_tasks(self) -> None:
         """Add up the single tasks of each list, without its rows of totals, and take the sums as figures."""
         lists = self.vocabulary.covenant.tasks
-        for (draft, name, period), cells in self._tasks_by_list().items():
+        tasks_by_list = self._tasks_by_list()
+        for (draft, name, period), cells in tasks_by_list.items():
             for earlier, cell in repeated_tasks(cells):
                 self._refuse_repeat(earlier, cell, draft)
             # Old records counted a row of totals as one more task.
@@ -672,6 +681,8 @@ class _Builder:
             for sum_name, value in task_list_figures(tasks, lists[name]).items():
                 key = id_at_period(f"{name}.{sum_name}", period or None)
                 self._take_sum(cells[0], key, value, draft)
+        if corrects := self.vocabulary.covenant.corrects:
+            self.problems += check_corrected_lists(tasks_by_list, corrects)
 
     def _tasks_by_list(self) -> dict[tuple[Draft, str, str], list[Cell]]:
         """Return the single tasks by draft, list id and period, however a list was spelt; refuse an unknown list."""

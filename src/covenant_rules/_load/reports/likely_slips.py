@@ -11,7 +11,6 @@ from covenant_rules._common.diagnostics import Diagnostic, Span, diagnostic
 from covenant_rules._common.language import Text, number_text, word
 from covenant_rules._common.memo import MemoizedFunction
 from covenant_rules._common.names import name_key
-from covenant_rules._common.stages import corrected_stages, stage_key
 from covenant_rules._common.unit_names import have_other_accents
 from covenant_rules._compiler.fraction_doubts import (
     PercentColumn,
@@ -35,15 +34,12 @@ from covenant_rules._engine.formula.typed_numbers import has_percent_sign
 from covenant_rules._engine.model.terms import Rounding
 from covenant_rules._engine.scoring.cards import score_units
 from covenant_rules._load.reports.drafts import Draft
+from covenant_rules._load.reports.newcomers import FEW_FIGURES_UNDER_NEW_NAME, doubtful_newcomers
 from covenant_rules._load.reports.outliers import distinct_figures
 from covenant_rules._load.tabular.cells import SELF_SCORE, Cell, Origin
 from covenant_rules._load.tabular.grid import Grid
 from covenant_rules._load.tabular.mentioned_points import rates_titled_as_criteria
-from covenant_rules._load.tabular.plausibility import (
-    likely_misspelt_corrections,
-    likely_split_units,
-    similarly_spelt_stages,
-)
+from covenant_rules._load.tabular.plausibility import likely_split_units, similarly_spelt_stages
 from covenant_rules._load.tabular.vocabulary import Vocabulary
 
 SIMILAR_STAGES = "W502"
@@ -79,16 +75,20 @@ def check_stages(drafts: Collection[Draft]) -> Iterator[Diagnostic]:
             yield diagnostic(SIMILAR_STAGES, first.value_span, stage=stage, near=near)
 
 
-def check_units(drafts: Collection[Draft], corrects: Mapping[str, str]) -> Iterator[Diagnostic]:
-    """Refuse an unregistered unit that is written like another. If both report the same figure, they are two."""
+def check_units(drafts: Collection[Draft], covenant: Covenant) -> Iterator[Diagnostic]:
+    """Refuse an unregistered name that may be another unit's: it is written like it, or seems to correct it."""
     if _all_share_a_figure(drafts):
         return  # the usual case, which needs no set for each unit
     locate = unit_locator(drafts)
     blocs = {draft.unit: name_key(draft.bloc) for draft in drafts if draft.bloc}
-    pairs = [*_split_units(drafts, blocs), *_misspelt_corrections(drafts, blocs, corrects)]
-    for unit, near in dict.fromkeys(pairs):
+    named_alike = dict(_split_units(drafts, blocs))
+    for unit, near in named_alike.items():
         related = tuple(filter(None, [locate(near)]))
         yield diagnostic(SIMILAR_UNITS, locate(unit), related=related, unit=unit, near=near)
+    for draft in doubtful_newcomers(drafts, covenant):
+        if draft.unit not in named_alike:
+            at = next(draft.first_cells()).unit_span
+            yield diagnostic(FEW_FIGURES_UNDER_NEW_NAME, at, unit=draft.unit)
 
 
 def _split_units(drafts: Collection[Draft], blocs: Mapping[str, str]) -> Iterator[tuple[str, str]]:
@@ -100,24 +100,6 @@ def _split_units(drafts: Collection[Draft], blocs: Mapping[str, str]) -> Iterato
         if keys & near_keys and have_other_accents(unit, near):
             continue  # a neighbour that reports late, as Tân Thành beside Tân Thạnh
         yield unit, near
-
-
-def _misspelt_corrections(
-    drafts: Collection[Draft], blocs: Mapping[str, str], corrects: Mapping[str, str]
-) -> Iterator[tuple[str, str]]:
-    stages = {draft.stage for draft in drafts}
-    keys = set(map(stage_key, stages))
-    correcting = {stage for stage in stages if keys.intersection(corrected_stages(stage, corrects))}
-    by_unit: dict[str, list[Draft]] = defaultdict(list)
-    for draft in drafts:
-        by_unit[draft.unit].append(draft)
-
-    def reported(unit: str) -> set[tuple[str, str]]:
-        cells = ((draft.stage, key) for draft in by_unit[unit] for key in draft.cells)
-        return {(stage, key) for stage, key in cells if not key.startswith(f"{SELF_SCORE}:")}
-
-    newcomers = [unit for unit in by_unit if all(d.stage in correcting for d in by_unit[unit])]
-    return likely_misspelt_corrections(newcomers, {unit: unit for unit in by_unit}, blocs, reported)
 
 
 def _all_share_a_figure(drafts: Collection[Draft]) -> bool:
@@ -243,11 +225,21 @@ def check_percentages(
             # Whether the small values deserve a warning also depends on the other units' values and the limit.
             above_one = [value for value in distinct if value > 1]
             upper_limit = vocabulary.measures[key].quantity.high
-            column = doubtful_column(upper_limit, (value for value, _, _ in suspects), above_one)
+            small = [value for value, _, _ in suspects]
+            if 1 in distinct and _has_bare_one(drafts, key):
+                small.append(Fraction(1))
+            column = doubtful_column(upper_limit, small, above_one)
             errors = list(_fraction_errors(drafts, key, column, bloc)) if column else []
             yield from errors or reported_fraction_warnings(
                 bloc, key, upper_limit, suspects, above_one
             )
+
+
+def _has_bare_one(drafts: Iterable[Draft], key: str) -> bool:
+    """Say whether some unit gives exactly 1 without the per cent sign, which beside a fraction may be 100 %."""
+    return any(
+        draft.values.get(key) == 1 and "%" not in str(draft.cells[key].value) for draft in drafts
+    )
 
 
 def _fraction_errors(
