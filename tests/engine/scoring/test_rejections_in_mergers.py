@@ -1,7 +1,7 @@
-"""A figure is rejected for a merged unit, or for one of its predecessors."""
+"""A figure is rejected for a merged unit or a predecessor, or the merger would drop what a predecessor reported."""
 
 import pytest
-from tests.engine.scoring.years import criterion, merging, parts, score, totals
+from tests.engine.scoring.years import COUNT, covenant, criterion, merging, parts, score, totals
 
 import covenant_rules as cr
 
@@ -43,3 +43,71 @@ def test_a_predecessors_rejection_is_named_where_only_a_tie_breaker_reads_the_fi
     terms = merging("sum", {"id": "1.1", "title": "Họp", "points": 100, "rule": "core.full"})
     terms["ranking"]["tie_breakers"] = [{"highest": "rate"}]
     assert warnings_of(cr.load(terms, **parts(FIGURES | {"p": {"rate": 50} | REJECTED}, UNITS)), "W510")
+
+
+LINES = [
+    {"award": "core.full"},
+    {"penalty": "core.per_case", "with": {"each": 1}, "from": {"count": "cases"}, "at_most": 50},
+]
+CASES = {"p": {"cases": 5}, "q": {"cases": 3}}
+WAIVED = {"waiver:1.1/2": "Hội đồng"}
+
+
+def with_cases(**measure):
+    return covenant(criterion(lines=LINES), measures={"cases": COUNT | {"merge": "sum"} | measure})
+
+
+def errors_of(terms, year):
+    return [problem.code for problem in cr.check(terms, **year) if problem.severity == "error"]
+
+
+@pytest.mark.parametrize(
+    ("figures", "codes"),
+    [
+        ({"p": {"cases": 5} | WAIVED}, ["E547"]),
+        ({"p": {"cases": 5, "agreed:1.1": 99}}, ["E547"]),
+        ({"p": {"cases": 5} | WAIVED, "a": WAIVED}, []),
+        ({"p": {"cases": 5, "agreed:1.1": 99}, "a": {"agreed:1": 97}}, []),
+        ({"p": {"cases": 5, "points:1.1": 95}}, []),
+        ({"a": {"cases": 7}}, ["E548"]),
+        ({"a": {"cases": 8}}, []),
+    ],
+)
+def test_what_a_merger_would_drop_is_refused(figures, codes):
+    year = parts(CASES | figures, UNITS)
+    assert errors_of(with_cases(), year) == codes
+
+    rows = year.pop("reports")
+    scores = cr.score(cr.load(with_cases(), **year), rows)
+    assert [cell.found.code for cell in scores.bad] == codes
+    assert (scores.table["total"][0] is None) == bool(codes)
+
+
+@pytest.mark.parametrize("measure", [{"merge": "mean"}, {"merge": "maximum"}])
+def test_only_a_sum_is_never_less_than_its_parts(measure):
+    assert errors_of(with_cases(**measure), parts(CASES | {"a": {"cases": 2}}, UNITS)) == []
+
+
+def test_a_figure_that_can_be_negative_may_fall():
+    terms = covenant(
+        criterion(
+            lines=[{"award": "core.banded", "with": {"table": {">= 0": 100, "< 0": 0}}, "from": {"value": "net"}}]
+        ),
+        measures={"net": {"title": "Cân đối", "unit": "number", "low": -100, "high": 100, "merge": "sum"}},
+    )
+    assert errors_of(terms, parts({"p": {"net": 5}, "q": {"net": 3}, "a": {"net": 2}}, UNITS)) == []
+
+
+def test_the_parts_of_a_divided_unit_report_their_own_figures():
+    units = {"a": {"merged_from": ["p"]}, "b": {"merged_from": ["p"]}}
+    figures = {"p": {"cases": 5} | WAIVED, "a": {"cases": 1} | WAIVED, "b": {"cases": 4}}
+    assert totals(score(with_cases(), figures, units)) == {"a": 100, "b": 96}
+
+
+@pytest.mark.parametrize("corrects", [{}, {"corrects": {"final": "self"}}])
+def test_an_appraiser_may_cut_the_merged_figure(corrects):
+    year = parts(CASES, UNITS)
+    rows = [row | {"stage": stage} for stage in ("self", "final") for row in year["reports"]]
+    rows.append({"unit": "a", "stage": "final", "measure": "cases", "value": "6"})
+    bloc = cr.load(with_cases() | corrects, **year | {"reports": rows})
+    assert totals(cr.score(bloc, stage="final")) == {"a": 94}

@@ -85,8 +85,8 @@ def test_half_of_the_merged_reports_is_not_enough(tmp_path):
 def test_the_merged_units_own_report_goes_first(tmp_path):
     """What the new unit reports itself is not added to what the old ones reported."""
     text = sheet(PER_CASE % "", measures=measure("n", more=", merge: sum"))
-    reports = "x,final,n,1,\ny,final,n,4,\na,final,n,2,\n"
-    assert total(score(tmp_path, text, MERGED, reports)) == 8
+    reports = "x,final,n,1,\ny,final,n,4,\na,final,n,6,\n"
+    assert total(score(tmp_path, text, MERGED, reports)) == 4
 
 
 OLD = ", valid: {to: 2026-06-30}"

@@ -23,6 +23,7 @@ from covenant_rules._engine.formula.tree import Apply, Op, arrange, symbols
 from covenant_rules._engine.scoring.evidence import UnitEvidence, evidence_of
 from covenant_rules._engine.scoring.gaps import live_lines
 from covenant_rules._load.reports.locating import Locate, keys_of, locate_any
+from covenant_rules._load.reports.merger_losses import loss_refusal
 from covenant_rules._load.tabular.cells import INVALID
 from covenant_rules._load.tabular.vocabulary import Vocabulary
 from covenant_rules._load.tabular.zero_figures import as_refusal, first_zero_key
@@ -95,9 +96,10 @@ def _is_looked_up(measure: str, line: Line) -> bool:
 
 
 def check_predecessors(bloc: Bloc, locate: Locate) -> Iterator[Diagnostic]:
-    """Warn, once for each key, of what predecessors report and their successor does not take over."""
+    """Report what predecessors give and their successor does not take over; each key gets one warning."""
     successors = roster_of(bloc).successors
     warned = set()
+    refused_cells = set()  # a correcting stage inherits them
     for report in bloc.reports:
         if len(successors.get(report.unit, ())) > 1:
             yield from _check_divided_sums(report, bloc, locate)
@@ -106,6 +108,11 @@ def check_predecessors(bloc: Bloc, locate: Locate) -> Iterator[Diagnostic]:
             yield from _check_rejections(report, successor, locate)
             successor_values = {*successor.report.values, *successor.linked}
             for key in keys_of(report):
+                if refusal := loss_refusal(key, report, successor, bloc, locate):
+                    if refusal.span not in refused_cells:
+                        refused_cells.add(refusal.span)
+                        yield refusal
+                    continue
                 warning = _why_not_taken_over(key, successor_values, bloc.covenant)
                 if warning is None or key in warned:
                     continue
