@@ -437,7 +437,7 @@ def test_a_condition_on_one_posts_part_gets_advice_for_both_meanings():
     values = {name: cr.Text.same(text) for name, text in {"who": "An", "title": "Lãnh đạo", "node": "2.2"}.items()}
     advice = explain([cr.Diagnostic("E600", values=values)], names={"2.2": values["title"]})
     assert advice.startswith("Vị trí của An không có “Lãnh đạo”, nên")
-    assert all(words in advice for words in ("“Nhóm”", "“Toàn văn (YAML)”", "“all: [", "“any: ["))
+    assert all(words in advice for words in ("mã của vị trí", "“Toàn văn (YAML)”", "“all: [", "“any: ["))
 
 
 def test_the_page_of_a_failure_guesses_no_cause(bloc, monkeypatch):

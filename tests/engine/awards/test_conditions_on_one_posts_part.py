@@ -235,8 +235,49 @@ def test_a_promoted_person_takes_the_test_of_each_post_that_was_held():
     assert [has_prize(period) for period in ("h1", "h2", None)] == [True, False, False]
 
 
-def filled_in(template, group, condition):
-    return re.sub("CONDITION|ĐIỀU KIỆN", condition, re.sub("GROUP|NHÓM", group, template))
+BY_POST = {"group": "leader"}
+
+
+def test_a_posts_name_serves_as_a_group():
+    bloc = load(year(award("prize", {"any": [{"not": BY_POST}, LED_WELL]}), facts={"groups": {}}))
+    standings = cr.score(bloc)
+
+    assert winners(bloc) == MORE_OF_LEADERS
+    assert cr.conclude(standings).verdict("prize", "dung").blockers
+    assert "leader" in word_text(cr.papers(standings, language="en")["giao-uoc.docx"])
+    assert cr.verify(cr.record(bloc)).corrections == ()
+
+
+def test_a_declared_group_with_a_posts_name_keeps_its_members():
+    assert winners(load(year(award("prize", BY_POST), facts={"groups": {"leader": ["an"]}}))) == {"an"}
+
+
+def test_a_post_divides_no_quota_but_may_be_its_base():
+    def prize(*when, **quota):
+        return award("prize", *when) | {"quota": {"order": "points", "ties": "none", "unused": "lost", **quota}}
+
+    anybody = {"group": ["clerk", "leader"]}
+    undivided = prize(anybody, at_most=1, within="group")
+    of_leaders = prize(percent=50, of="group leader", rounding="down")
+
+    for rule in (undivided, of_leaders):
+        assert winners(load(year(rule, facts={"groups": {"office": list(STAFF)}}))) == {"an"}
+
+
+def test_a_promoted_person_is_in_the_group_of_each_post_that_was_held():
+    parts = year(award("prize", BY_POST), staff={"an": ({"h1": "clerk", "h2": "leader"}, 0)}, facts={"groups": {}})
+    parts["covenant"]["periods"] = HALVES
+    parts["reports"] = [{"unit": "an", "period": half, "care": 90, "rate": 90} for half in ("h1", "h2")]
+    bloc = load(parts)
+
+    def has_prize(period):
+        return bool(cr.conclude(cr.score(bloc, period=period), bloc.awards).of("an"))
+
+    assert [has_prize(period) for period in ("h1", "h2", None)] == [False, True, True]
+
+
+def filled_in(template, condition):
+    return re.sub("CONDITION|ĐIỀU KIỆN", condition, template)
 
 
 def outcomes(blocs):
@@ -256,8 +297,8 @@ def test_the_help_for_files_serves_both_meanings(language, tmp_path):
         return opened(tmp_path, reports=reports)
 
     (refusal,) = refusals_of(loaded(LED_WELL))
-    _key, *templates = re.findall("`(.+?)`", refusal.help(language))
-    conditions = [yaml.safe_load(filled_in(template, "leaders", str(LED_WELL))) for template in templates]
+    templates = re.findall("`(.+?)`", refusal.help(language))
+    conditions = [yaml.safe_load(filled_in(template, str(LED_WELL))) for template in templates]
 
     assert outcomes(map(loaded, conditions)) == BOTH_MEANINGS
 
@@ -266,12 +307,12 @@ def test_the_help_for_files_serves_both_meanings(language, tmp_path):
 def test_the_help_for_programs_serves_both_meanings(language):
     def loaded(condition):
         prize = model.AwardRule("prize", "Prize", [condition], None)
-        awards = model.Awards("k", compare="exact", awards=[prize], facts=model.Facts(groups={"leaders": LEADERS}))
+        awards = model.Awards("k", compare="exact", awards=[prize])
         return load(year() | {"awards": awards})
 
     names = {"model": model, "asked": model.Measured("percent", ">= 80", "2.2")}
     (refusal,) = refusals_of(loaded(names["asked"]))
-    _facts, own, *templates = re.findall("`(.+?)`", filled_in(refusal.help(language), '"leaders"', "asked"))
+    own, *templates = re.findall("`(.+?)`", filled_in(refusal.help(language), "asked"))
     exec(own, names)
     conditions = [eval(template, names) for template in templates]
 
@@ -292,9 +333,9 @@ def test_the_help_for_workbooks_serves_both_meanings(language, tmp_path):
     condition = cell.value
 
     def loaded(template):
-        cell.value = filled_in(template, "leaders", condition)
+        cell.value = filled_in(template, condition)
         book.save(path)
         return opened(tmp_path, reports=reports)
 
-    _title, *templates = re.findall("“(.+?)”", refusal.help(language))
+    templates = re.findall("“(.+?)”", refusal.help(language))
     assert outcomes(map(loaded, templates)) == BOTH_MEANINGS

@@ -10,6 +10,7 @@ from attrs import field, frozen
 
 from covenant_rules._compiler.policy.context import Context
 from covenant_rules._engine.awards.evaluate import expand_named_conditions
+from covenant_rules._engine.awards.post_groups import posts_as_groups
 from covenant_rules._engine.model.conditions import (
     AllOf,
     AnyOf,
@@ -94,4 +95,7 @@ def lists_by_member(context: Context) -> defaultdict[str, Lists]:
         for name, members in (named or {}).items():
             for who in members:
                 lists[who] |= {(kind, name)}
+    posts = posts_as_groups(context.policy, context.bloc)
+    for unit in context.bloc.registrations:
+        lists[unit.unit] |= {("group", post) for post in unit.posts.values() if post in posts}
     return lists

@@ -1,12 +1,14 @@
 """Refuse the conditions that have two readings under a covenant with posts.
 
 A *part* is a content or criterion. A condition on the leaders' part may mean "only leaders" or "more of leaders only",
-and the author can say either with a group. Vetoes and floors skip a part that does not apply, and a rule that has a
-test for each post is clear: see `post_tests.py`.
+and the author can say either with the post's name as a group.
+Vetoes and floors skip a part that does not apply, and a rule that has a test for each post is clear: see
+`post_tests.py`.
 """
 
 from __future__ import annotations
 
+import json
 from collections.abc import Iterator
 from functools import partial
 
@@ -42,7 +44,11 @@ def check_other_posts(context: Context) -> None:
                 names.setdefault((path, part), unit.title)
     for (path, part), who in names.items():
         title = covenant.nodes[part].title
-        context.problems.add(ASKED_OF_OTHER_POSTS, path, title=title, node=part, who=who)
+        own_posts = [post for post in covenant.posts if part not in lacking_parts(covenant, [post])]
+        posts = json.dumps(own_posts, ensure_ascii=False)  # a list in YAML and in Python alike
+        context.problems.add(
+            ASKED_OF_OTHER_POSTS, path, title=title, node=part, who=who, posts=posts
+        )
     _check_sums_of_posts(context)
 
 

@@ -77,7 +77,7 @@ def _known_names(context: Context, defined: Mapping[str, list[str]]) -> dict[str
         "registered": awards,
         "heir": [LOST, *awards],
         "from": [ALL, *awards],  # what a unit withdrew or was disqualified from
-        "group": [*facts.groups, *context.bloc.links.groups],
+        "group": [*facts.groups, *context.bloc.links.groups, *context.bloc.covenant.posts],
         "node": context.bloc.covenant.nodes,
         "level": ("contents", "criteria"),
         "within": ("group", "unit", ALL),

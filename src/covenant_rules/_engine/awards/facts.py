@@ -22,12 +22,12 @@ from covenant_rules._engine.awards.phrases import (
     phrase,
     plain_text,
 )
+from covenant_rules._engine.awards.post_groups import posts_as_groups, posts_held
 from covenant_rules._engine.compiled.bloc import Links
 from covenant_rules._engine.compiled.posts import lacking_parts
 from covenant_rules._engine.formula.interval import Interval
 from covenant_rules._engine.model.conditions import AllOf, Marked, Measured, walk_condition
 from covenant_rules._engine.model.policy import ALL, AwardRule, Ballot, ClassRule, Due, Policy
-from covenant_rules._engine.scoring.evidence import evidence_of
 from covenant_rules._engine.scoring.scorecard import Scorecard
 from covenant_rules._engine.scoring.standing import Result, Standings
 
@@ -85,6 +85,7 @@ class Facts:
         facts.add(_stated_facts(policy, list(units)))
         facts.add(_exemptions(policy, facts.numbers))
         facts.add(_post_facts(policy, standings))
+        facts.add(_post_group_facts(policy, standings))
         facts.add(_linked_facts(policy, standings.bloc.links))
         # A meeting's decision gives nothing to a unit that has nothing to assess.
         facts.add(
@@ -211,13 +212,19 @@ def _post_facts(policy: Policy, standings: Standings) -> Iterator[Fact]:
     if not parts:
         return
     for result in standings:
-        evidence = evidence_of(standings.bloc, standings.stage).of(result.unit)
-        posts = evidence.registration.posts
-        held = (posts.get(period, "") for period in evidence.participation.counted_periods)
-        lacking = lacking_parts(standings.covenant, held)
+        lacking = lacking_parts(standings.covenant, posts_held(standings, result.unit))
         for part, description in parts.items():
             if part not in lacking:
                 yield Fact(result.unit, POST, part, YES, description)
+
+
+def _post_group_facts(policy: Policy, standings: Standings) -> Iterator[Fact]:
+    """Yield a membership for each holder of a post that the policy names as a group."""
+    for post in posts_as_groups(policy, standings.bloc):
+        description = phrase("group", policy.title(post))
+        for result in standings:
+            if post in posts_held(standings, result.unit):
+                yield Fact(result.unit, "group", post, YES, description)
 
 
 def _stated_facts(policy: Policy, everybody: Sequence[str]) -> Iterator[Fact]:
