@@ -118,11 +118,25 @@ def test_a_short_form_keeps_the_target_and_the_other_sentences_in_both_cells(boo
         assert [line["with"] for line in criterion["lines"]] == [{"each": "2"}]
 
 
-def test_a_second_deduction_does_not_join_the_first_in_silence(book):
-    book.review("1", correction=f"Theo quy tắc chung. {DEDUCTION}")
+@pytest.mark.parametrize(
+    ("second", "lines", "is_warned"),
+    [
+        ("Mỗi vụ cháy rừng trừ 3 điểm.", [("1-1", "3")], False),
+        ("Mỗi vụ phá rừng trừ 3 điểm.", [("1-1", "2"), ("1-2", "3")], True),
+        (EXEMPTION, [("1-1", "2")], False),
+    ],
+)
+def test_a_second_deduction_replaces_the_first_only_for_the_same_cause(book, second, lines, is_warned):
+    for name in "12":
+        book.review(name, correction=f"Theo quy tắc chung. {DEDUCTION}")
     book.refresh()
-    book.review("1", correction=f"Theo quy tắc chung. {DEDUCTION.replace('2', '3')}")
-    assert "W992" in [warning.code for warning in book.load().warnings]
+    book.review("1", correction=f"Theo quy tắc chung. {second}")
+    book.criterion("2", rule=f"Theo quy tắc chung. {second}")
+
+    on_review, on_criteria = written(book)[:2]
+    assert [(line["from"]["count"], line["with"]["each"]) for line in on_review["lines"]] == lines
+    assert [line["with"] for line in on_criteria["lines"]] == [line["with"] for line in on_review["lines"]]
+    assert [warning.code for warning in book.load().warnings].count("W992") == 2 * is_warned
 
 
 def test_a_new_row_needs_its_question_and_a_shared_rule(book, tmp_path):

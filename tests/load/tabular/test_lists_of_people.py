@@ -115,3 +115,15 @@ def test_a_name_that_may_be_two_people_is_refused(label, cells, others):
         totals(data)
     scores = cr.score(cr.load(STAFF), pl.read_csv(data))
     assert scores.table.filter(status="refused")["unit"].to_list() == [AN]
+
+
+@pytest.mark.parametrize(
+    "rows", [[[AN, "Nam"], [BINH, "Nữ"]], [["Nguyễn Văn", "An"], ["Trần Thị", "Bình"]]], ids=["sex", "given name"]
+)
+def test_a_column_without_a_header_is_joined_only_to_names_that_are_not_registered(rows):
+    people = [m.Registration("an", AN), m.Registration("binh", BINH)]
+    data = as_csv(["Họ và tên", ""], [[*rows[0], 60, 20], [*rows[1], 50, 10]])
+    frame = cr.score(cr.load(STAFF, registrations=people), pl.read_csv(data))
+
+    assert totals(data, registrations=people) == {AN: 80, BINH: 60}
+    assert dict(frame.table.select("unit", "total").rows()) == {"an": 80, "binh": 60}

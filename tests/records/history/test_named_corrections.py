@@ -37,6 +37,7 @@ IN_FORMULAS = ["entered-points-keep-caps", "emptied-content-keeps-standard", "po
 # These change what is taken from a source or a workbook. A record holds what was taken, so it verifies as it is: see tests/load/links.
 IN_SOURCES = {
     "short-form-keeps-target",
+    "same-cause-replaces-its-line",
     "vetoes-follow-links",
     "merged-label-is-no-unit",
     "scale-before-digits-is-read",

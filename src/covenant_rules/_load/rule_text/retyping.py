@@ -15,6 +15,8 @@ from typing import Any
 from attrs import define, field, frozen
 
 from covenant_rules._common.language import Language
+from covenant_rules._common.names import name_key
+from covenant_rules._common.semantics import undone
 from covenant_rules._engine.model.terms import NotApplicable
 from covenant_rules._load.rule_text.reading import question_of, questions_of, single_lines
 from covenant_rules._load.rule_text.reading_forms import (
@@ -166,8 +168,47 @@ class _Retyper:
                     Origin(), "clause", self._unquoted(sentence.text)
                 ) from None
         if for_grammar:
-            lines += self._worded("\n".join(for_grammar))
+            lines = self._with_added_lines(lines, self._worded("\n".join(for_grammar)))
         self._write(lines)
+
+    def _with_added_lines(
+        self, lines: list[dict[str, Any]], added: list[dict[str, Any]]
+    ) -> list[dict[str, Any]]:
+        """Return the *lines* of the fixed sentences with those *added* in an office's own words.
+
+        A target's short form does not show its bonuses and penalties. So a sentence about the cause of one of them
+        takes its place, and keeps its measure with the reported figures.
+        """
+        # Earlier releases kept both lines, each with its own question.
+        if not self.writer.indicator or undone("same-cause-replaces-its-line"):
+            return [*lines, *added]
+        amended = list(lines)
+        for new in added:
+            positions = [
+                position
+                for position, old in enumerate(lines)
+                if amended[position] is old and self._has_same_cause(old, new)
+            ]
+            if len(positions) == 1:
+                old = lines[positions[0]]
+                carried = {key: old[key] for key in ("from", *CARRIED_KEYS) if key in old}
+                amended[positions[0]] = new | carried
+            else:
+                amended.append(new)
+        return amended
+
+    def _has_same_cause(self, old: Body, new: Body) -> bool:
+        """Say whether a *new* line has the effect, rule and question of an *old* one, and differs only in numbers."""
+        effect = next(iter(new))  # the first key
+        old_measure = self.measures.get(question_of(old) or "")
+        new_measure = self.writer.measures.get(question_of(new) or "")
+        if old.get(effect) != new[effect] or not (old_measure and new_measure):
+            return False
+        has_same_settings = set(old.get("with") or ()) == set(new.get("with") or ())
+        old_title, new_title = (
+            name_key(quotable_title(measure.get("title"))) for measure in (old_measure, new_measure)
+        )
+        return has_same_settings and old_title == new_title
 
     def _write(self, lines: list[dict[str, Any]]) -> None:
         """Give the writer its lines. If nothing earns the standard points, a unit starts with them."""

@@ -19,6 +19,7 @@ from covenant_rules._common.semantics import undone
 from covenant_rules._load.tabular.cells import UNIT
 from covenant_rules._load.tabular.grid import Grid, cell_text
 from covenant_rules._load.tabular.labels import PERSON, STAFF, column_role, is_ditto
+from covenant_rules._load.tabular.vocabulary import Vocabulary
 
 Column = TypeVar("Column")
 
@@ -79,7 +80,7 @@ def office_column(labels: Mapping[int, str], name_label: str) -> int | None:
     return name_column({n: label for n, label in labels.items() if column_role(label) == UNIT})
 
 
-def family_name_column(grid: Grid) -> int | None:
+def family_name_column(grid: Grid, vocabulary: Vocabulary) -> int | None:
     """Return the column of family names, if the given names follow in a column of their own.
 
     They stand under `Tên`, or are single words under the blank or merged right half of `Họ và tên`.
@@ -97,8 +98,22 @@ def family_name_column(grid: Grid) -> int | None:
                 return column
             is_wide_label = _NO_LABEL.fullmatch(right) and column_role(left) == PERSON
             if is_wide_label and _holds_given_names(grid, rows[index + 1 :], column + 1):
-                return column
+                return None if _has_whole_names(grid, column, vocabulary) else column
     return None
+
+
+def _has_whole_names(grid: Grid, column: int, vocabulary: Vocabulary) -> bool:
+    """Say whether more names in *column* are registered alone than with the next word, such as `Nữ` (female)."""
+    if not vocabulary.unit_titles:
+        return False
+    as_they_stand = 0
+    joined = 0
+    for row in islice(grid.values, _SEARCHED_ROWS):
+        name, word = grid.text(row, column), grid.text(row, column + 1)
+        if name and word:
+            as_they_stand += bool(vocabulary.units(name))
+            joined += bool(vocabulary.units(f"{name} {word}"))
+    return as_they_stand > joined
 
 
 def _are_labels_of_halves(left: str, right: str) -> bool:

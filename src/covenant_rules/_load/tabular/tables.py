@@ -36,7 +36,7 @@ def find_tables(grid: Grid, vocabulary: Vocabulary, *, loosely: bool = False) ->
 
     With *loosely* a header counts even where none of its figures is known, so that errors can name them.
     """
-    family_names = family_name_column(grid)
+    family_names = family_name_column(grid, vocabulary)
     grid = with_whole_names(grid, family_names)
     rows = list(grid.values)
     layout = _first_layout(grid, rows, vocabulary, loosely=loosely)

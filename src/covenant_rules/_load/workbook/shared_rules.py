@@ -15,10 +15,12 @@ from __future__ import annotations
 import json
 import re
 from collections.abc import Iterator, Mapping, Sequence
+from contextlib import suppress
+from copy import deepcopy
 
 from attrs import define, evolve, field
 
-from covenant_rules._common.diagnostics import Diagnostic, diagnostic
+from covenant_rules._common.diagnostics import Diagnostic, SpecError, diagnostic
 from covenant_rules._common.language import Language, say, word
 from covenant_rules._common.names import name_key
 from covenant_rules._compiler.documents.problems import PathKey
@@ -35,6 +37,7 @@ from covenant_rules._load.rule_text.shared_rule import (
 )
 from covenant_rules._load.rule_text.short_forms import text_around_shared_reference, whole_reading
 from covenant_rules._load.rule_text.target_sentence import has_blanks, traits_text
+from covenant_rules._load.rule_text.typed import replace_rule
 from covenant_rules._load.tabular.grid import Box
 from covenant_rules._load.workbook import review as layout
 from covenant_rules._load.workbook.renumbering import find_renumbering
@@ -289,16 +292,24 @@ class _Spreader:
         points = None if self.is_recent else standard_points(criterion)
         reading = whole_reading(box.text, present, points)
 
-        # A target may have further lines, such as a penalty, which a short form neither shows nor replaces. If it
-        # adds a sentence with an amount, the writer may mean to replace one of them, so warn that they stay.
+        # A target may have further lines, such as a penalty, which a short form does not show. If it adds a line
+        # for another cause, the writer may yet mean to replace one of them, so warn that they stay.
         has_further_lines = criterion.get("indicator") and criterion.get("lines")
         if reading and present and has_further_lines:
-            added_sentences = reading.rest.removeprefix(present.rest)
             is_short_form = split_reading(box.text) is None
-            if is_short_form and re.search("[1-9]", added_sentences):
+            if is_short_form and self._adds_line(evolve(present, rest=reading.rest), criterion):
                 name = criterion.get("id")
                 self.problems.append(diagnostic(FURTHER_RULES_STAY, box.span, criterion=name))
         return reading
+
+    def _adds_line(self, reading: TargetReading, criterion: Body) -> bool:
+        """Say whether *criterion* would have more lines under *reading*, which is tried on a copy."""
+        copy = deepcopy(dict(criterion))
+        with suppress(SpecError):  # it is reported when the rule is applied
+            replace_rule(
+                {"measures": deepcopy(self.measures)}, copy, reading.text, keeps_words=True
+            )
+        return len(copy.get("lines", ())) > len(criterion["lines"])
 
     def _followed(
         self, row: ReviewRow, criterion: Body, reading: TargetReading, above: _Shared | None
