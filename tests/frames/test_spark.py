@@ -492,6 +492,32 @@ def test_a_column_of_rates_is_judged_whole_across_partitions(frame_from):
     assert spark.refused(frame, cr.covenant_of("C", [SHARE]), language="en").collect() == []
 
 
+def test_a_fraction_is_refused_beside_a_one_in_another_partition(frame_from):
+    frame = frame_from("unit bloc share", [("an", f"k{n}", 0.45) for n in range(5)] + [("binh", "k9", 1.0)])
+
+    listed = spark.refused(frame, cr.covenant_of("C", [SHARE]), language="en").collect()
+
+    assert [row.code for row in listed] == ["E530"] * 6
+
+
+def test_a_correcting_list_that_lacks_a_task_is_refused(frame_from):
+    work = m.Criterion(
+        "w", "Work", 100, rule="core.achievement", with_={"target": 100}, from_={"actual": "jobs.quality"}
+    )
+    lists = {"jobs": m.TaskList("Tasks", each_fault=25, none_assigned=0)}
+    covenant = cr.covenant_of("C", [work], tasks=lists, corrects={"final": "self"})
+    marks = frame_from("unit stage measure value", [("an", "self", "not_applicable:w", "no")]).limit(0)
+    named = [("self", "Plan", 5), ("self", "Report", 5), ("final", "Plan", 2)]
+    rows = [(unit, stage, task, 1, 5, done, 0, 0) for unit in ("an", "ba") for stage, task, done in named]
+    rows.append(("an", "final", "Report", 1, 5, 5, 0, 0))
+    header = "unit stage task coefficient assigned done defects late"
+
+    whole = frame_from(header, [row for row in rows if row[0] == "an"])
+    assert [row.total for row in spark.score(marks, covenant, tasks=whole).collect()] == [70]
+    with pytest.raises(Exception, match="E545"):
+        spark.score(marks, covenant, tasks=frame_from(header, rows)).collect()
+
+
 def test_a_unit_that_moved_is_refused_although_its_blocs_are_apart(frame_from):
     rows = [("an", "k0", "share", 50), ("an", "k1", "fees", 100)]
     rows += [(f"u{n}", f"k{n}", measure, 50) for n in range(4) for measure in ("share", "fees")]

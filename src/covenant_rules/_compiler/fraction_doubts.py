@@ -58,16 +58,23 @@ class PercentColumn:
 def doubtful_column(
     high: Fraction | None, small: Iterable[Fraction], large: Iterable[Fraction]
 ) -> PercentColumn | None:
-    """Return the column, if one of its *small* figures from 0.5 to below 1 may be a fraction; *large* are above 1.
+    """Return the column, if one of its *small* figures may be a fraction; *large* are above 1.
+
+    The small ones are at most 1, and have no sign. One must lie from 0.5 to below 1, or be 1 beside a lesser one.
 
     >>> rates = [Fraction("0.9")]
     >>> [doubtful_column(None, rates, large) is None for large in ([], [85, 95], [3, 95])]
     [False, False, True]
+    >>> [doubtful_column(None, rates, []) is None for rates in ([Fraction("0.45"), 1], [1, 1])]
+    [False, True]
     """
+    figures = list(small)
+    if all(value == 1 for value in figures):
+        return None
     others = list(large)
     has_ordinary = max(others, default=0) > GREATEST_FRACTION
     column = PercentColumn(high, (min(others), max(others)) if has_ordinary else None)
-    is_doubtful = any(HALF <= value < 1 and column.may_be_fraction(value) for value in small)
+    is_doubtful = any(value >= HALF and column.may_be_fraction(value) for value in figures)
     return column if is_doubtful else None
 
 

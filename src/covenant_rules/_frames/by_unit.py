@@ -352,6 +352,8 @@ def _amended(
         except NumberError as error:
             problems += [evolve(problem, span=cell.value_span) for problem in error.diagnostics]
             continue
+        if doubt := meaning.thousands_problem(cell.value, value):
+            problems.append(evolve(doubt, span=cell.value_span))
         # One predecessor of a merged unit may be ranked, and another not.
         may_differ = meaning.kind is Kind.RANKED and registration.merged_from
         first = first_values.setdefault((stage_key(cell.stage), cell.measure), value)

@@ -294,7 +294,7 @@ def _score_part(table: pa.Table, request: Request) -> ScoredFrame:
 
 
 def _telling_rates(df: DataFrame, request: Request) -> dict[str, list[Fraction]]:
-    """Return by measure the per cents that show its scale: the extremes above 1, and the greatest bare one below."""
+    """Return by measure the per cents that show its scale: the extremes above 1, a bare 1, and the greatest below."""
     from pyspark.sql import functions as F  # noqa: N812, PLC0415
 
     vocabulary = Vocabulary.of(request.bloc)
@@ -311,10 +311,12 @@ def _telling_rates(df: DataFrame, request: Request) -> dict[str, list[Fraction]]
         return {}
     pairs = F.array(*(F.struct(name.alias(MEASURE), text.alias(VALUE)) for name, text in cells))
     number = F.translate(VALUE, ",% ", ".").try_cast("decimal(20,9)")
-    is_fraction = (number > 0) & (number < 1) & ~F.col(VALUE).contains("%")
+    small = F.when((number > 0) & (number <= 1) & ~F.col(VALUE).contains("%"), number)
     above_one = F.when(number > 1, number)
     extremes = numbered(df).select(F.inline(pairs)).groupBy(MEASURE)
-    rows = extremes.agg(F.min(above_one), F.max(above_one), F.max(F.when(is_fraction, number)))
+    rows = extremes.agg(
+        F.min(above_one), F.max(above_one), F.max(small), F.max(F.when(small < 1, small))
+    )
     return {
         vocabulary.key_for(name) or name: [Fraction(rate) for rate in found if rate is not None]
         for name, *found in rows.collect()

@@ -204,3 +204,21 @@ def test_a_program_that_writes_papers_is_told_of_doubts(caplog):
     cr.papers(cr.score(year({"a": None, "b": 1}, links=links_to(), sources={"s": year({"a": 1})})))
     about_papers = [record for record in caplog.records if "papers" in record.name]
     assert ["W452" in record.getMessage() for record in about_papers] == [True]
+
+
+@pytest.mark.parametrize(
+    ("there", "high", "figure", "codes"),
+    [
+        ("Thu (triệu đồng)", 10**9, 1_500_000, []),
+        ("Thu (triệu đồng)", 10**6, "1.5", ["W492"]),
+        ("Thu (triệu USD)", 10**9, "1.5", ["W492"]),
+    ],
+)
+def test_money_without_a_stated_unit_is_in_dong_where_that_fits(there, high, figure, codes):
+    source = cr.load(**with_money(there, "1.5", target=2, year=2024))
+    here = with_money("Thu", None, target=2)
+    here["path"]["measures"]["x"]["high"] = high
+    bloc = cr.load(**here, links=links_to(take="figure", of="x"), sources={"s": source})
+    linked = bloc.links.figures["a"]["x"].value
+    assert (linked, [code for code in warned(bloc) if code == "W492"]) == (cr.Interval.of(figure, figure), codes)
+    assert cr.verify(cr.record(bloc)).corrections == ()

@@ -323,6 +323,10 @@ def warned(folder, cells):
     [
         (("0.95", "90", "99"), ["E530"]),  # one office copied the number behind Excel's 95%
         (("0.95", "0.9", "1"), ["E530"] * 3),  # all did
+        (("0.45", "1", "1"), ["E530"] * 3),  # two met their plans in full
+        (("0.45", "1%", "0"), []),
+        (("0.45%", "1", "1"), []),
+        (("0.45", "1", "3"), []),
         (("0.95%", "90", "99"), []),
         (("0.95", "2", "7"), []),  # a measure that is small everywhere
         (("0.02", "0", "0.1"), []),

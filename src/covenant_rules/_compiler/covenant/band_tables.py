@@ -28,7 +28,7 @@ from covenant_rules._engine.formula.table import (
     Values,
     coverage,
 )
-from covenant_rules._engine.formula.typed_numbers import READ_AS_DECIMAL
+from covenant_rules._engine.formula.typed_numbers import DECIMAL_OR_THOUSANDS, READ_AS_DECIMAL
 from covenant_rules._engine.model.values import Scalar
 
 if TYPE_CHECKING:
@@ -70,7 +70,8 @@ def compile_table(
     read = _read_decision_table if is_decision_table else _read_bands
     rows, otherwise = read(value, path, columns, problems, gives)
     # Of all that reading may report, only a number that might mean thousands leaves the table usable.
-    if any(problem.code != READ_AS_DECIMAL for problem in problems.diagnostics[problems_before:]):
+    harmless = (READ_AS_DECIMAL, DECIMAL_OR_THOUSANDS)
+    if any(problem.code not in harmless for problem in problems.diagnostics[problems_before:]):
         return None
     if undone("table-keeps-doubted-number") and _has_doubted_points(
         path, problems_before, problems
@@ -252,7 +253,7 @@ def _band(text: str, path: PathKey, quantity: Quantity, problems: Problems) -> B
 
     def read_limit(limit: str) -> Fraction:
         number = quantity.read(limit)
-        problems.warn_of_thousands(limit, number, quantity, path, key=True)
+        problems.check_thousands(limit, number, quantity, path, figure=quantity, key=True)
         if undone("computed-number-is-its-fraction"):  # old records took the limit as written
             return number
         # A limit such as 66.6666666666667 from a spreadsheet is taken for the value that it stands for.

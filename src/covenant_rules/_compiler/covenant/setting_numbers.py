@@ -19,11 +19,13 @@ from covenant_rules._engine.formula.computed_numbers import (
     TYPED_DECIMALS,
 )
 from covenant_rules._engine.formula.quantity import (
+    ANY,
     Quantity,
     Unit,
     fit_to_quantity,
     unambiguous_decimal_text,
 )
+from covenant_rules._engine.formula.typed_numbers import thousands_warning
 
 _UP_TO_TWO_DECIMALS = re.compile(r"[0-9]+(\.[0-9]{1,2})?")  # such a number is always plain
 
@@ -41,10 +43,24 @@ def read_setting(
     *rounded_as* finds the quantity that a computed number is fitted to. That takes time, and few numbers need it.
     """
     if _is_plain(text, quantity):
-        return _read_plain(text, quantity, path, problems, rounded_as)
+        number = _read_plain(text, quantity, path, problems, rounded_as)
+    else:
+        number = _read_as_typed(text, quantity, path, problems, read_typed)
+    if number is not None and thousands_warning(text, number, quantity):
+        figure = rounded_as() if rounded_as else ANY
+        problems.check_thousands(text, number, quantity, path, figure=figure)
+    return number
+
+
+def _read_as_typed(
+    text: str,
+    quantity: Quantity,
+    path: PathKey,
+    problems: Problems,
+    read_typed: Callable[[str], Fraction],
+) -> Fraction | None:
     with problems.collecting_errors(path):
         number = read_typed(text)
-        problems.warn_of_thousands(text, number, quantity, path)
         # A target may lie between the values that a report can give, so only its range counts.
         if not quantity.range.contains(number):
             quantity.check(number)  # raises the error that names the limits

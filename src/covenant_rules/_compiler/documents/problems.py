@@ -33,7 +33,7 @@ from covenant_rules._engine.formula.quantity import (
     unambiguous_decimal_text,
     written_number,
 )
-from covenant_rules._engine.formula.typed_numbers import thousands_warning
+from covenant_rules._engine.formula.typed_numbers import thousands_problem
 from covenant_rules._engine.model.terms import ALWAYS, Combine
 
 if TYPE_CHECKING:
@@ -320,17 +320,24 @@ class Problems:
         else:
             with self.collecting_errors(path):
                 number = written_number(value.text)
-                self.warn_of_thousands(value.text, number, ANY, path)
+                self.check_thousands(value.text, number, ANY, path)
                 return number
         return None
 
-    def warn_of_thousands(
-        self, text: str, number: Fraction, quantity: Quantity, path: PathKey, *, key: bool = False
+    def check_thousands(
+        self,
+        text: str,
+        number: Fraction,
+        quantity: Quantity,
+        path: PathKey,
+        *,
+        figure: Quantity = ANY,
+        key: bool = False,
     ) -> None:
-        """Add a warning if *text*, which was read as *number*, may also mean thousands."""
-        warning = thousands_warning(text, number, quantity)
-        if warning is not None:
-            self.diagnostics.append(evolve(warning, span=self.places.of(path, key=key)))
+        """Report *text*, which was read as *number*, if it may also mean thousands; it is compared with *figure*."""
+        problem = thousands_problem(text, number, quantity, figure)
+        if problem is not None:
+            self.diagnostics.append(evolve(problem, span=self.places.of(path, key=key)))
 
     def amount(self, text: str, quantity: Quantity, path: PathKey) -> Fraction | None:
         """Return the value within the limits of *quantity* that *text* writes, or None with the problem added.
@@ -338,12 +345,10 @@ class Problems:
         Its decimals are not checked: 90.5 is a valid target even where units report whole per cents.
         """
         if (cached := self._amounts.get((text, quantity))) is not None:
-            self.warn_of_thousands(text, cached, quantity, path)
             return cached
         with self.collecting_errors(path):
             number = quantity.read(unambiguous_decimal_text(text, quantity))
             amount = fit_to_quantity(number, quantity)
-            self.warn_of_thousands(text, amount, quantity, path)
             if not quantity.range.contains(amount):
                 quantity.check(amount)  # raises the error that names the limits
             self._amounts[text, quantity] = amount

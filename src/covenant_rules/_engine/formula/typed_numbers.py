@@ -101,9 +101,27 @@ def thousands_warning(typed: object, number: Fraction, quantity: Quantity) -> Di
 
 
 def thousands_refusal(typed: object, number: Fraction, quantity: Quantity) -> Diagnostic | None:
-    """Return `thousands_warning` as an error, for a reported figure. A covenant's target keeps its reading."""
+    """Return `thousands_warning` as an error, for a reported figure."""
     warning = thousands_warning(typed, number, quantity)
     return warning and evolve(warning, code=DECIMAL_OR_THOUSANDS)
+
+
+def thousands_problem(
+    typed: object, number: Fraction, quantity: Quantity, figure: Quantity
+) -> Diagnostic | None:
+    """Return the refusal of a target or limit such as `1.200`, if the *figure* that it is compared with may be 1200.
+
+    Points and rates are hardly ever in the thousands, so they keep their reading and get a warning.
+    """
+    warning = thousands_warning(typed, number, quantity)
+    if warning is None or figure.unit in (
+        Unit.POINTS,
+        Unit.ANY,
+        Unit.PERCENT,
+        Unit.PERCENTAGE_POINT,
+    ):
+        return warning
+    return thousands_refusal(typed, number, figure) or warning
 
 
 def has_percent_sign(text: str) -> bool:

@@ -64,6 +64,7 @@ class ScaleSample:
     Attributes:
         most_named: about how many suspects get a warning of their own; the others are counted.
         stand_apart: whether all suspects so far are far enough below all ordinary figures to be outliers.
+        has_bare_one: whether some per cent is exactly 1, and written without its sign.
     """
 
     name: str
@@ -75,6 +76,7 @@ class ScaleSample:
     suspect_count: int = 0
     ordinary_count: int = 0
     stand_apart: bool = True
+    has_bare_one: bool = False
 
     def add(
         self,
@@ -113,6 +115,8 @@ class ScaleSample:
             self.stand_apart &= greatest * USUAL_PERCENT <= min(self.extremes)
         if len(suspects) and self.stand_apart:
             self.suspects += map(with_unit_and_place, self._suspects_to_keep(suspects, values))
+        if is_percent and not self.has_bare_one:
+            self.has_bare_one = len(_without_sign(suspects[values[suspects] == scale], cells)) > 0
         # Per cents between 0 and 1: 0.95 may mean 95 %.
         fractions = small[values[small] < scale]
         if is_percent and len(fractions):
@@ -132,8 +136,11 @@ class ScaleSample:
         if self.quantity.unit is not Unit.PERCENT:
             return None
         figures = [*(value for value, _, _ in self.fractions), *self.extremes, *elsewhere]
+        if self.has_bare_one:
+            figures.append(Fraction(1))
+        small = [value for value in figures if value <= 1]
         large = [value for value in figures if value > 1]
-        return doubtful_column(self.quantity.high, figures, large)
+        return doubtful_column(self.quantity.high, small, large)
 
     def may_be_points(self, covenant: Covenant) -> bool:
         """Say whether this is a rate with the title of its criterion, and all figures are as low as its points."""
@@ -169,13 +176,20 @@ class ScaleSample:
         return list(find_outliers(sample, lambda unit, _stage, _key: spans[unit]))
 
 
+def _without_sign(rows: Ints, cells: pl.Series) -> Ints:
+    """Return those of the *rows* whose cell lacks the per cent sign; `0.5%` means what it says."""
+    if cells.dtype != pl.String:
+        return rows
+    bare: Ints = rows[~cells.gather(rows).str.contains("%").to_numpy()]
+    return bare
+
+
 def _fractions_to_keep(rows: Ints, values: Ints, cells: pl.Series) -> Ints:
     """Return those of the *rows* with a per cent below 1 that a warning may need.
 
     These are the first few, which it names, and the first of each distinct value.
     """
-    if cells.dtype == pl.String:  # `0.5%` means what it says
-        rows = rows[~cells.gather(rows).str.contains("%").to_numpy()]
+    rows = _without_sign(rows, cells)
     _, first_of_each = np.unique(values[rows], return_index=True)
     return np.union1d(rows[: MAX_RELATED + 1], rows[first_of_each])
 

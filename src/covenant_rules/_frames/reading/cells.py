@@ -33,11 +33,7 @@ from covenant_rules._engine.formula.quantity import (
     PLAIN_DECIMALS,
     Unit,
 )
-from covenant_rules._engine.formula.typed_numbers import (
-    parse_typed_number,
-    thousands_refusal,
-    thousands_warning,
-)
+from covenant_rules._engine.formula.typed_numbers import parse_typed_number
 from covenant_rules._frames.exact.integers import (
     DEFAULT_DECIMALS,
     compact,
@@ -509,9 +505,7 @@ def _doubt(
         return unclear_answer_error(meaning.name, cell)
     if decimal_mark:  # with a known mark, `2.500` has one reading
         return None
-    if meaning.kind is Kind.MEASURE:
-        return thousands_refusal(cell, value, meaning.quantity)
-    return thousands_warning(cell, value, meaning.quantity)
+    return meaning.thousands_problem(cell, value)
 
 
 def plain_numerators(cells: pl.Series, meaning: ColumnMeaning) -> pl.Series:

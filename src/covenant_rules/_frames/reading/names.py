@@ -35,6 +35,7 @@ from covenant_rules._engine.formula.quantity import (
     fit_to_quantity,
 )
 from covenant_rules._engine.formula.tree import symbols
+from covenant_rules._engine.formula.typed_numbers import thousands_problem, thousands_refusal
 from covenant_rules._engine.formula.units_of_measure import title_scale
 from covenant_rules._engine.model.terms import ALWAYS
 from covenant_rules._frames.not_plain import NotPlainError
@@ -116,6 +117,13 @@ class ColumnMeaning:
             target = fit_to_quantity(number, self.target_unit.rounding_quantity)
         self.quantity.check(target)
         return target
+
+    def thousands_problem(self, cell: object, value: Fraction) -> Diagnostic | None:
+        """Return the error or warning about a cell such as `1.200`, which was read as the decimal *value*."""
+        if self.kind is Kind.MEASURE:
+            return thousands_refusal(cell, value, self.quantity)
+        figure = self.target_unit.rounding_quantity if self.target_unit else STATED_POINTS
+        return thousands_problem(cell, value, self.quantity, figure)
 
     @property
     def id_and_setting(self) -> tuple[str, str]:

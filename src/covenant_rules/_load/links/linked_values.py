@@ -35,7 +35,7 @@ from covenant_rules._engine.model import links as shapes
 from covenant_rules._engine.model.links import Link
 from covenant_rules._load.links.checks import MISFITTING_KEY
 from covenant_rules._load.links.extraction import unit_of_measure
-from covenant_rules._load.links.meaning import conversion_factor
+from covenant_rules._load.links.meaning import conversion_factor, factor_into_dong
 from covenant_rules._load.links.structuring import EACH_PERIOD, THIS_YEAR
 from covenant_rules._load.links.succession import Succession, abbreviated_list, successions
 from covenant_rules._load.links.values import combine_results, fit_to_measure, is_in, merge_results
@@ -351,6 +351,7 @@ class LinkBuilder:
         if measure is None or link.take is not shapes.Take.FIGURE:
             return column
         factor = conversion_factor(column.title.vi, measure)
+        factor *= factor_into_dong(self.extracts[source], column, measure)
         if factor == 1:
             return column
         values = {name: value * Interval.point(factor) for name, value in column.values.items()}

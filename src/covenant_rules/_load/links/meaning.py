@@ -18,6 +18,7 @@ from covenant_rules._engine.compiled.baselines import BASELINE_SUFFIX, has_own_t
 from covenant_rules._engine.compiled.bloc import Bloc, all_measures_of
 from covenant_rules._engine.compiled.covenant import Covenant
 from covenant_rules._engine.compiled.links import Extract, ResultColumn, column_key
+from covenant_rules._engine.formula.interval import Interval
 from covenant_rules._engine.formula.quantity import Measure, Unit, declared_title
 from covenant_rules._engine.formula.units_of_measure import money_unit, title_scale
 from covenant_rules._engine.model.links import Link, Links, Over, Take
@@ -165,6 +166,30 @@ def conversion_factor(source_title: str, measure: Measure) -> Fraction:
     return Fraction(title_scale(source_title), title_scale(declared_title(measure).vi))
 
 
+def factor_into_dong(extract: Extract, column: ResultColumn, measure: Measure) -> int:
+    """Return the multiplier of a *column* such as "Thu (triệu đồng)", for money whose title states no unit; else 1.
+
+    Such money is in đồng, as it is for a typed `4,5 tỷ`. But if some amount of the source would then break the
+    measure's limits, its title may only have left the multiplier out.
+    """
+    is_plain_money = measure.quantity.unit is Unit.MONEY and not _states_unit(
+        declared_title(measure).vi
+    )
+    # Old records took the figure as it stood.
+    if not is_plain_money or not money_unit(column.title.vi) or undone("linked-money-is-in-dong"):
+        return 1
+    scale = title_scale(column.title.vi)
+    # Each period has its own column, and all must be read alike.
+    columns = (other for other in extract.columns.values() if other.title == column.title)
+    known = (
+        value for other in columns for value in other.values.values() if value.low == value.high
+    )
+    fits = all(
+        (value * Interval.point(Fraction(scale))).within(measure.quantity.range) for value in known
+    )
+    return scale if fits else 1
+
+
 def has_unclear_unit(source_title: str, measure: Measure) -> bool:
     """Say whether a source may count in another unit than *measure*, and no factor follows from their titles.
 
@@ -204,10 +229,10 @@ def check_columns(
     1,000 in another.
     """
     for path, link in links_of(shape):
-        columns = {source: _sample_column(extracts[source], link) for source in link.from_}
         if link.take is Take.FIGURE:
-            _check_unit_of_measure(covenant, link, columns, path, problems)
+            _check_unit_of_measure(covenant, link, extracts, path, problems)
         elif link.take is Take.POINTS and link.over is not Over.SUM:  # any points may be added up
+            columns = {source: _sample_column(extracts[source], link) for source in link.from_}
             scales = _compared_scales(covenant, link, columns, extracts)
             if len(set(scales.values())) > 1:
                 listed = ", ".join(f"{name}: {exact_text(scale)}" for name, scale in scales.items())
@@ -249,7 +274,7 @@ def _sample_column(extract: Extract, link: Link) -> ResultColumn:
 def _check_unit_of_measure(
     covenant: Covenant,
     link: Link,
-    columns: Mapping[str, ResultColumn],
+    extracts: Mapping[str, Extract],
     path: PathKey,
     problems: Problems,
 ) -> None:
@@ -261,7 +286,10 @@ def _check_unit_of_measure(
     measure = all_measures_of(covenant).get(name.partition("@")[0])
     if measure is None:
         return
-    for source, column in columns.items():
+    for source in dict.fromkeys(link.from_):
+        column = _sample_column(extracts[source], link)
+        if not has_band and factor_into_dong(extracts[source], column, measure) != 1:
+            continue
         # A figure is compared with a band as it stands, without a change of its multiplier.
         is_unconverted = has_band and conversion_factor(column.title.vi, measure) != 1
         if is_unconverted or has_unclear_unit(column.title.vi, measure):

@@ -198,21 +198,23 @@ def reading_problem(value: object, quantity: Quantity, title: str) -> Diagnostic
     """Return a diagnostic if `parse_value` took a spreadsheet's number otherwise than its cell may suggest.
 
     A word of the cell's format that was not applied is refused, as in `1500 tạ` for tonnes. Only the sign of the đồng
-    gets a mere warning, since people also press that button in tables of millions. So does a number that was rounded
-    to what the cell displays, as 66.666 to 66.7.
+    gets a mere warning, since people also press that button in tables of millions; but there a number from a million
+    on may well be đồng, and is refused. A number that was rounded to what the cell displays, as 66.666 to 66.7, gets a
+    warning too.
     """
     cell, table_unit = (value.value, value.unit) if isinstance(value, InUnit) else (value, "")
     if not isinstance(cell, CellNumber) or quantity.unit in UNITS_IN_WORDS:
         return None
+    scale = multiplier_of(table_unit) if table_unit else title_scale(title)
 
     def not_applied(shown: CellNumber, word: str) -> Diagnostic:
-        if is_currency(word):
+        may_be_whole_sum = scale > 1 and abs(Fraction(cell.shown)) >= scale
+        if is_currency(word) and not may_be_whole_sum:
             return diagnostic(UNIT_NOT_APPLIED, value=shown, written=word)
         return diagnostic(OTHER_UNIT, value=shown, written=word, title=title)
 
     # Under millions, `1.5M` may be the stored 1500000 or the 1.5 that is shown.
-    has_scale = (multiplier_of(table_unit) if table_unit else title_scale(title)) > 1
-    if isinstance(cell, AbbreviatedNumber) and has_scale and cell.shown != "0":
+    if isinstance(cell, AbbreviatedNumber) and scale > 1 and cell.shown != "0":
         return not_applied(cell.displayed, cell.displayed.unit)
     number = cell
     if isinstance(cell, ScaledNumber):
