@@ -92,7 +92,7 @@ def _foreseen_errors(units, reports):
     codes = set()
     if any(row["measure"].startswith("points:") for row in reports.rows):
         codes.add(IMPOSSIBLE_POINTS)
-    if any(re.fullmatch(r"0\.[5-9]\d*", str(row["value"])) for row in reports.rows):
+    if any(re.fullmatch(r"0\.[5-9]\d*|1(\.0*)?", str(row["value"])) for row in reports.rows):
         codes.add(PERCENT_OR_FRACTION)
     for unit in units:
         for figures in unit.periods:

@@ -105,8 +105,8 @@ FIGURE_ERRORS = ("E151", "E153", "E154", "E155", "E156", "E157", "E158", "E159",
 # The other errors of `parse_value`, such as a date under a count. Only the first rows that have one get a trial.
 OTHER_FIGURE_ERRORS = ("E150", "E152", "E161", "E166", "E167", "E168", "E920", "E921", "E922")
 ROWS_OF_FIRST_TRIAL = 200
-# Two units that may be one, a per cent that may be a fraction, `1.250`, and an unclear answer.
-TWO_READINGS = ("E527", "E530", "E531", "E535")
+# Two units that may be one, a per cent that may be a fraction, `1.250`, an unclear answer, and a correcting new name.
+TWO_READINGS = ("E527", "E530", "E531", "E535", "E546")
 CONTRADICTIONS = ("E269", "E508", "E509", "E521", "E522")
 # A repeated cell, a second bloc and a blank name, where rows were joined as in a folder.
 OF_JOINED_ROWS = ("E511", "E641", "E803")

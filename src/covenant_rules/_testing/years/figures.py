@@ -129,7 +129,13 @@ def add_information(year: BlocYear) -> BlocYear:
     reports = {
         (row["unit"], row.get("stage")): row for row in year.rows if ":" not in row["measure"]
     }
-    rows = [row | report_row(row["unit"], key, "3") for row in reports.values() for key in keys]
+    # A merged unit's own figure may not be less than those of its two predecessors together.
+    merged = {unit["unit"] for unit in year.registrations["units"] if "merged_from" in unit}
+    rows = [
+        row | report_row(row["unit"], key, "6" if row["unit"] in merged else "3")
+        for row in reports.values()
+        for key in keys
+    ]
     return evolve(year, rows=year.rows + rows)
 
 

@@ -151,9 +151,9 @@ def _draw_figure(drawing: Drawing, unit: Document, measure: str, period: str | N
 
 
 def _draw_value(drawing: Drawing, quantity: Quantity) -> Fraction:
-    """Return a figure that a report can state: not 1/3, which no decimal writes, nor 0.7 %, which may mean 70 %."""
+    """Return a figure that a report can state: not 1/3, which no decimal writes, nor 0.7 or 1 %, as if fractions."""
     value = drawing.tape.value(quantity)
-    may_be_fraction = quantity.unit is Unit.PERCENT and Fraction(1, 2) <= value < 1
+    may_be_fraction = quantity.unit is Unit.PERCENT and Fraction(1, 2) <= value <= 1
     if may_be_fraction or decimal_places(value) is None:
         return quantity.low or Fraction(0)
     return value
