@@ -95,7 +95,7 @@ def _foreseen_errors(units, reports):
         codes.add(IMPOSSIBLE_POINTS)
     if any(row["measure"].startswith("agreed:") for row in reports.rows):
         codes.update(BEYOND_A_MEETING)
-    if any(re.fullmatch(r"0\.[5-9]\d*", str(row["value"])) for row in reports.rows):
+    if any(re.fullmatch(r"0\.[5-9]\d*|1(\.0*)?", str(row["value"])) for row in reports.rows):
         codes.add(PERCENT_OR_FRACTION)
     for unit in units:
         for figures in unit.periods:
