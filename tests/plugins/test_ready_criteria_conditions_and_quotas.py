@@ -298,3 +298,21 @@ def test_the_kit_finds_a_wrong_case(cases: tuple[dict[str, Any], ...], said: str
     (failure,) = worked(subject("police"), clearance)
 
     assert said in failure
+
+
+@pytest.mark.parametrize(
+    ("criterion", "part", "whole"),
+    [
+        ("communes.health_insurance", "communes.insured", "communes.population"),
+        ("districts.health_insurance", "districts.insured", "districts.population"),
+        ("police.identity_cards", "police.cards_issued", "police.eligible_citizens"),
+    ],
+)
+def test_a_count_from_another_register_may_pass_its_whole_and_counts_as_all(criterion, part, whole):
+    # Five points above the target would earn a bonus of 5, and 100.75 % would earn more.
+    settings = {"target": 95, "each": 1, "counted": "points", "per": 1}
+    covenant = cr.covenant_of("Covenant", [model.Criterion("1", "Rate", 10, use=criterion, with_=settings)])
+
+    (result,) = cr.score(cr.load(covenant, reports=[{"unit": "a", part: 20_150, whole: 20_000}]))
+
+    assert result.total == 15

@@ -11,7 +11,8 @@ from covenant_rules_communes.sector import communes
 # What growth is measured by may not be zero.
 BASE = Quantity("money", low=1, high=1_000_000_000, decimals=3)
 
-# The whole that each part cannot exceed. A plan is no whole: it may be exceeded.
+# The whole that each part cannot exceed. A plan is no whole: it may be exceeded. Nor is the population
+# one for the insured, who are counted in another register.
 _WHOLES = {
     "tasks_done": "tasks_assigned",
     "tasks_late": "tasks_assigned",
@@ -19,7 +20,6 @@ _WHOLES = {
     "files_in_time": "files_settled",
     "files_online": "files_settled",
     "petitions_settled": "petitions_received",
-    "insured": "population",
 }
 
 # Nghị định 335/2025/NĐ-CP, Điều 7 khoản 1: tasks (b), files and how many of them online (g), petitions (h), and

@@ -84,13 +84,13 @@ poverty_reduction_criterion = districts.criterion(
 )
 
 population = districts.measure("population", PEOPLE, vi="Dân số", en="Population", merge="sum")
+# The insured are counted in another register, and may outnumber the population. The rate then counts as 100 %.
 insured = districts.measure(
     "insured",
     PEOPLE,
     vi="Số người tham gia bảo hiểm y tế",
     en="People with health insurance",
     merge="sum",
-    part_of=population,
 )
 health_insurance_criterion = districts.criterion(
     "health_insurance",

@@ -18,13 +18,13 @@ eligible_citizens = police.measure(
     en="Citizens eligible for a card",
     merge="sum",
 )
+# Cards are counted in another register, and may outnumber the eligible citizens. The rate then counts as 100 %.
 cards_issued = police.measure(
     "cards_issued",
     CITIZENS,
     vi="Số công dân đã được cấp căn cước",
     en="Citizens with a card",
     merge="sum",
-    part_of=eligible_citizens,
 )
 identity_cards_criterion = police.criterion(
     "identity_cards",
