@@ -92,3 +92,33 @@ def test_lines_inside_groups_count_towards_the_limit(limit, codes, monkeypatch):
     problems = cr.check(covenant([item], {"x": SHARE, "n": COUNT}))
 
     assert [problem.code for problem in problems if problem.code.startswith("E")] == codes
+
+
+Cases = Annotated[int, Quantity("count", low=0, high=1000)]
+
+
+@own.rule(vi="Đúng hạn", en="Promptness")
+def promptness(fast: Cases, fair: Cases, slow: Cases, /, *, points: Points) -> Points:
+    cases = fast + fair + slow
+    if cases == 0:
+        return 0
+    return points * (2 * fast + fair) / (2 * cases)
+
+
+@own.rule(vi="Có vụ nhanh", en="Any prompt case")
+def any_prompt(fast: Cases, fair: Cases, slow: Cases, /, *, points: Points) -> Points:
+    if fast + fair == 0:
+        return 0
+    return points * (fast + 1) / (fast + fair + slow + 1)
+
+
+def working_of(rule, *counts):
+    definition = cr.covenant_of("Courts", [cr.Criterion("c", "Cases", 10, rule=rule)])
+    figures = dict(zip(("c_fast", "c_fair", "c_slow"), counts, strict=True))
+    return " ".join(cr.evaluate(definition, figures).text("en").split()).partition("Working: ")[2]
+
+
+def test_a_guard_against_dividing_by_no_cases_is_told_only_to_a_unit_without_any():
+    assert working_of(promptness, 6, 3, 1).startswith("2 × (6 + 3 + 1) = 20; 10 × (2 × 6 + 3) / 20 = 7.5")
+    assert "“Cases (slow)” is exactly 0: 0 points" in working_of(promptness, 0, 0, 0)
+    assert "1 or more" in working_of(any_prompt, 6, 3, 1)

@@ -272,6 +272,11 @@ def figures_in(*formulas: Node) -> list[Node]:
 
 def figures_of(clause: Clause) -> list[Node]:
     """Return the figures that *clause* is about."""
+    return figures_in(*formulas_of(clause))
+
+
+def formulas_of(clause: Clause) -> list[Node]:
+    """Return the formulas in the amounts, limits and conditions of *clause*."""
     formulas: list[Node] = []
     for inner in clauses_in(clause):
         if isinstance(inner, Amount):
@@ -283,7 +288,7 @@ def figures_of(clause: Clause) -> list[Node]:
         elif isinstance(inner, Cases):
             for test in (test for case in inner.cases for test in simple_parts(case.condition)):
                 formulas += test.operands
-    return figures_in(*formulas)
+    return formulas
 
 
 def adds_to_base(clause: Clause) -> bool:

@@ -53,6 +53,7 @@ from covenant_rules._explain.rules.clauses import (
     Sum,
     clauses_in,
     figures_of,
+    formulas_of,
     points_of,
 )
 from covenant_rules._explain.rules.condition_words import as_counted
@@ -428,13 +429,49 @@ class Working:
         return self._says_whole_is_positive(fact, shown)
 
     def _true_comparisons(self, condition: Condition) -> Iterator[Condition]:
-        """Yield the comparisons by which a true *condition* holds."""
+        """Yield the comparisons by which a true *condition* holds; a guard against dividing by 0 is no reason."""
+        if self._only_guards_divisor(condition):
+            return
         if not isinstance(condition, Joined):
             yield condition
             return
         for member in condition.members:
             if condition_holds(member, self.known):
                 yield from self._true_comparisons(member)
+
+    def _only_guards_divisor(self, condition: Condition) -> bool:
+        """Say whether *condition* only says that a sum of figures, by which the rule divides, is not 0.
+
+        `fast + slow != 0` has become "fast is 1 or more, or slow is". Told of each count, it would read as if the
+        points needed them all.
+        """
+        if isinstance(condition, Joined) and condition.is_all:
+            return False
+        tests = list(simple_parts(condition))
+        if not all(isinstance(test.figure, Symbol) and _is_above_zero(test) for test in tests):
+            return False
+        figures = self._measures_in(*(test.figure for test in tests))
+        return len(figures) > 1 and any(
+            self._measures_in(divisor) == figures for divisor in self._divisors()
+        )
+
+    def _divisors(self) -> list[Node]:
+        """Return all that the rule divides by, in its arithmetic and inside its computed figures."""
+        sources = (source.node for source in self.rule.figures.values())
+        nodes = arrange([*formulas_of(self.rule.clause), *sources])
+        return [
+            node.args[1]
+            for node in nodes
+            if isinstance(node, Apply) and node.op in (Op.DIVIDE, Op.RATIO)
+        ]
+
+    def _measures_in(self, *formulas: Node) -> set[Symbol]:
+        """Return the measures under *formulas*, whose symbols may stand for a source of the rule."""
+        sources = self.rule.figures
+        nodes = (
+            sources[symbol].node if symbol in sources else symbol for symbol in symbols(*formulas)
+        )
+        return set(symbols(*nodes))
 
     def _fact(self, fact: Fact) -> str:
         """Return a fact about a figure, or about a formula: "5 + 7 = 12, which is more than 10"."""
