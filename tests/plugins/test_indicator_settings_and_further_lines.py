@@ -231,20 +231,16 @@ def test_the_page_of_a_criterion_says_that_a_target_replaces_its_own_setting(cap
 
 
 @pytest.mark.parametrize(
-    ("settings", "choices", "rule"),
+    ("settings", "choices"),
     [
-        ({"target": 75, "below": "proportoin"}, "nothing, proportion, ratio", "core.target_met@1"),
-        ({"target": 75, "each": 1, "counted": "relatve"}, "points, relative", "core.exceed_points@1"),
-        ({"against": "bset"}, "best, mean, leader", "core.towards_target@1"),
+        ({"target": 75, "below": "proportoin"}, "nothing, proportion, ratio"),
+        ({"target": 75, "each": 1, "counted": "relatve"}, "points, relative"),
+        ({"against": "bset"}, "best, mean, leader"),
     ],
 )
-def test_a_misspelt_choice_in_a_profile_is_named_and_keeps_its_rule(caplog, settings, choices, rule):
-    filling = tourism().ready("tourism.pleased").filling(**settings)
-
-    (message,) = caplog.messages
-    assert "tourism.pleased" in message
-    assert choices in message
-    assert rule in filling["lines"][-1].values()
+def test_a_misspelt_choice_in_a_profile_is_refused(settings, choices):
+    with pytest.raises(cr.CovenantError, match=choices):
+        tourism().ready("tourism.pleased").filling(**settings)
 
 
 @pytest.mark.parametrize(

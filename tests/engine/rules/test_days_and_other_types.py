@@ -1,6 +1,7 @@
 """A figure beside a value of another type gives Python's own answer, or a message. Plain Python is the reference."""
 
 from datetime import date, datetime, timedelta
+from decimal import Decimal
 from fractions import Fraction
 from itertools import product
 from typing import Annotated
@@ -36,6 +37,16 @@ class Three:
 class Calendar(dict):
     def __contains__(self, day):
         return day == DUE
+
+class Yearly:
+    def __contains__(self, day):
+        return self.is_day(day) and (day.month, day.day) == (9, 2)
+    def is_day(self, day):
+        return isinstance(day, date)
+
+class Vacation:
+    def __contains__(self, day):
+        return DUE <= day <= DUE + timedelta(days=3)
 """
 DAYS = [date(2026, 9, 2) + timedelta(days=number) for number in (-6, -1, 0, 1, 3, 4, 6)]
 VALUES = {"sent": DAYS, "due": DAYS, "near": DAYS, "alike": DAYS, "n": [0, 1, 3, 4], "x": [3, Fraction(7, 2)]}
@@ -44,6 +55,8 @@ WORKING = [
     ("due in HOLIDAYS", "due"),
     ("due not in tuple(HOLIDAYS)", "due"),
     ("due in set(HOLIDAYS)", "due"),
+    ("due in Vacation()", "due"),
+    ("due in dict.fromkeys(HOLIDAYS)", "due"),
     ("DUE == due", "due"),
     ("due != DUE", "due"),
     ("{DUE: 5}.get(due, 1)", "due"),
@@ -127,7 +140,8 @@ def test_a_value_of_another_type_gives_pythons_answer_or_a_message(other):
     [
         ("n + (n == timedelta(days=3))", "n", "W359"),
         ("due + (due == datetime.datetime(2026, 9, 2))", "due", "W359"),
-        ("due + (due in Calendar())", "due", "W359"),
+        ("due + (due in Calendar())", "due", "E360"),
+        ("20 if due in Yearly() else due - DUE", "due", "E360"),
         ("due.year", "due", "P180"),
         ("n > DUE", "n", "P180"),
         ("sent > due + timedelta(hours=12)", "sent due", "P180"),
@@ -138,6 +152,49 @@ def test_a_value_of_another_type_gives_pythons_answer_or_a_message(other):
 )
 def test_what_is_no_number_of_days_has_its_own_message(body, names, code):
     assert codes(body, names.split()) == {code}
+
+
+DECIMALS = """
+FIGURES["growth"] = Annotated[Decimal, Quantity("number", low=-10, high=10, decimals=1)]
+FIGURES["size"] = Annotated[Decimal, Quantity("number", low=0, high=10, decimals=1)]
+FIGURES["change"] = Annotated[float, Quantity("number", low=-10, high=10, decimals=1)]
+"""
+
+
+@pytest.mark.parametrize(
+    ("body", "name"),
+    [
+        ("growth // 2", "growth"),
+        ("growth % 2", "growth"),
+        ("sum(divmod(growth, 2))", "growth"),
+        ("(size - 5) // 2", "size"),
+        ("size // -2", "size"),
+        ("-7 // (size + 1)", "size"),
+    ],
+)
+def test_a_decimal_that_python_cuts_towards_zero_is_refused(body, name):
+    assert codes(body, [name], DECIMALS) == {"E361"}
+
+
+@pytest.mark.parametrize(
+    ("body", "name"),
+    [
+        ("size // 2 + size % 3", "size"),
+        ("growth // 2 if growth >= 0 else 0", "growth"),
+        ("(size - 5) // 2 if size > 5 else 0", "size"),
+        ("max(growth, 0) // 2 + abs(growth) % 2", "growth"),
+        ("math.floor(growth / 2) + int(growth / 2)", "growth"),
+        ("math.floor(growth) // 2", "growth"),
+        ("change // 2", "change"),
+    ],
+)
+def test_other_whole_divisions_are_as_in_python(body, name):
+    plain = function_of(body, [name], before=DECIMALS)
+    _, rule = declared(body, [name], DECIMALS)
+
+    assert not rule.reading.warnings
+    for text in ("0", "1.5", "7.5") if name == "size" else ("-7.5", "-1.5", "0", "7.5"):
+        assert rule.points(text) == plain(float(text) if name == "change" else Decimal(text))
 
 
 def test_a_day_is_still_its_ordinal():

@@ -10,6 +10,7 @@ import inspect
 from collections.abc import Callable, Collection, Iterator, Mapping, Sequence
 from contextlib import suppress
 from datetime import date
+from decimal import Decimal
 from enum import Enum, StrEnum
 from fractions import Fraction
 from functools import partial
@@ -52,6 +53,8 @@ from covenant_rules._engine.formula.tracer.bytecode import (
 )
 from covenant_rules._engine.formula.tracer.copying import Copier, as_declared
 from covenant_rules._engine.formula.tracer.expression import (
+    NEGATIVE_DECIMAL,
+    OWN_LOOKUP,
     POINTS_SETTING,
     UNKNOWN_TYPE,
     Expression,
@@ -236,7 +239,16 @@ EVERY = "*"
 NO_SOURCE = "W358"
 _OF_ANY_READING = (TOO_MANY_PATHS, TOO_MANY_DECISIONS, NOT_REPEATABLE, CHANGING_STATE, CHANCE)
 # Released rules that earn these warnings must keep loading.
-_OF_SOUND_RULES = (FRACTION_OF_A_DAY, UNKNOWN_TYPE, NO_SOURCE, READS_CLOCK, NEVER_NONE, IDLE_CHOICE)
+_OF_SOUND_RULES = (
+    FRACTION_OF_A_DAY,
+    NEGATIVE_DECIMAL,
+    OWN_LOOKUP,
+    UNKNOWN_TYPE,
+    NO_SOURCE,
+    READS_CLOCK,
+    NEVER_NONE,
+    IDLE_CHOICE,
+)
 
 
 Tracer = Callable[[Callable[..., object], Mapping[str, Symbol]], Node]
@@ -323,6 +335,11 @@ def _annotated_as_dates(
     days = [p.name for p in parameters if p.quantity.unit is Unit.DATE]
     hints = _hints(function) if days else {}
     return [name for name in days if date in get_args(hints[name])]
+
+
+def _annotated_as_decimals(function: Callable[..., object]) -> list[str]:
+    """Return the names of the parameters that the author calls a `Decimal`."""
+    return [name for name, hint in _hints(function).items() if Decimal in get_args(hint)]
 
 
 def settings_with_zero(parameters: tuple[Parameter, ...]) -> list[str]:
@@ -455,6 +472,7 @@ class Reader:
         survey = Survey.of(self.function, self._copier.containers)
         place = definition_place(self.function.__code__)
         levels = () if self.result is None else self.result.names
+        decimal_parameters = _annotated_as_decimals(self.function)
         while True:
             self.spellings.begin()
             start = RateFacts() if self.second_proof else Facts()
@@ -465,6 +483,7 @@ class Reader:
                 self.literally,
                 start,
                 known_paths=known_paths,
+                decimal_parameters=decimal_parameters,
             )
             try:
                 trace(partial(self._on_symbols, parameters), traced, survey, levels)

@@ -18,9 +18,8 @@ from attrs import evolve, field, frozen
 
 from covenant_rules._common.diagnostics import Diagnostic, RuleError, diagnostic
 from covenant_rules._common.frozen import FrozenDict
-from covenant_rules._common.language import Text, environment_language, word
+from covenant_rules._common.language import Text, word
 from covenant_rules._common.memo import once_per_value
-from covenant_rules._common.rendering import render
 from covenant_rules._engine.formula.quantity import NO_SUCH_CHOICE, Quantity, Unit
 from covenant_rules._engine.rules import indicators
 from covenant_rules._engine.rules.indicators import AGAINST, EACH_SETTING, TARGET, Indicator
@@ -239,7 +238,7 @@ class Ready:
         """Return the criterion with these settings as an entry of a profile, a sector's list of fillings for slots.
 
         Raises:
-            RuleError: a setting is unknown or missing.
+            RuleError: a setting is unknown or missing, or names no choice that it has.
 
         >>> from covenant_rules_police.criteria import clearance
         >>> clearance.filling(target=75)["lines"][0]["with"]
@@ -258,7 +257,10 @@ class Ready:
             raise RuleError(diagnostic(WRONG_SETTING, name=self.id, settings=known))
         # A setting that fills a placeholder is the author's own, even if it is called `below`.
         for name in sorted(selecting.difference(adapted.settings)):
-            _log_unknown_choice(self.id, name, str(given[name]))
+            choices = indicators.CHOICES[name]
+            if str(given[name]) not in choices:
+                used = f"{name}={given[name]}"
+                raise RuleError(diagnostic(NO_SUCH_CHOICE, used=used, word=", ".join(choices)))
         title = {"vi": self.title.vi, "en": self.title.en}
         return {"title": title, **_filled(template, values)}
 
@@ -270,22 +272,6 @@ def _adapted_to(ready: Ready, settings: Mapping[str, object]) -> tuple[Ready, Ma
     renamed = {common_setting_name(ready, name): value for name, value in settings.items()}
     texts = {name: str(value) for name, value in renamed.items()}
     return with_indicator_lines(ready, texts), renamed
-
-
-def _log_unknown_choice(criterion_id: str, setting: str, choice: str) -> None:
-    """Tell a plugin's author of a misspelt choice, such as `below="proportoin"`, which selects an unintended rule.
-
-    An error would keep the plugin from loading, and so lock the years that were signed with that rule.
-    """
-    choices = indicators.CHOICES[setting]
-    if choice in choices:
-        return
-    import logging  # noqa: PLC0415  (slow to import, and rarely needed)
-
-    problem = diagnostic(NO_SUCH_CHOICE, used=f"{setting}={choice}", word=", ".join(choices))
-    logging.getLogger(__name__).warning(
-        "%s: %s", criterion_id, render(problem, environment_language())
-    )
 
 
 def check_ready(ready: Ready) -> Iterator[Diagnostic]:
@@ -417,7 +403,7 @@ def percent_of(part: object, whole: object, *, if_zero: int, at_most: int = 100)
     """Return the source of a line that is *part* in per cent of *whole*; it is *if_zero* where the whole is 0.
 
     A greater share counts as *at_most*. Raise that where the whole is a plan, which may be passed. Where it is a true
-    whole, declare the part as `part_of` it, so that a greater part gets a warning.
+    whole, counted in the same register, declare the part as `part_of` it, so that a greater part is refused.
 
     >>> percent_of("police.solved_cases", "police.offences", if_zero=100)["high"]
     100

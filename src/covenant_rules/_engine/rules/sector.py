@@ -266,7 +266,7 @@ class Sector:
     ) -> Measure:
         """Declare a measure, which covenants know as `sector.name`.
 
-        A figure that exceeds a measure that it is *part_of* gets a warning. With a *rule* nobody reports the
+        A figure that exceeds a measure that it is *part_of* is refused. With a *rule* nobody reports the
         measure: it is computed *from_* other measures, *with_* these settings. *merge*, such as `"sum"`, says how
         the figures of units that merge are joined.
 

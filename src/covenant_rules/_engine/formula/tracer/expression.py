@@ -50,7 +50,7 @@ from covenant_rules._engine.formula.tracer.paths import (
     required_trace,
 )
 from covenant_rules._engine.formula.tracer.written import DECIMAL_MODES, decimals_like
-from covenant_rules._engine.formula.tree import ZERO, Apply, Constant, Node, Op, Symbol
+from covenant_rules._engine.formula.tree import ZERO, Apply, Constant, Node, Op, Symbol, symbols
 
 POINTS_SETTING = "points"
 # The standard points of a line are known only later; each line is proved again with its own.
@@ -70,6 +70,10 @@ NO_FORMULA = "P176"
 NEEDS_A_FLOAT = "P178"
 BEYOND_DAYS = "P180"
 UNKNOWN_TYPE = "W359"
+OWN_LOOKUP = "E360"
+NEGATIVE_DECIMAL = "E361"
+
+_LOOKUP_METHODS = ("__contains__", "__getitem__", "get")
 
 UNKNOWN_TEXT = "⟨figure⟩"  # what a figure prints as while it is not known
 
@@ -117,10 +121,20 @@ def note_hazard(used: str, code: str = TYPE_TEST) -> None:
 
 
 def note_unknown_type(name: str) -> None:
-    """Warn that a figure is compared with a value of the type *name*, or looked up in one."""
+    """Warn that a figure is compared with a value of the type *name*."""
     trace = current_trace()
     if trace is not None and not is_tool_asking():
         trace.warnings.append(diagnostic(UNKNOWN_TYPE, author_place(), used=name))
+
+
+def note_own_lookup(name: str) -> None:
+    """Refuse the lookup of a figure in an object of the type *name*, whose own `in` the formula does not follow.
+
+    It stands among the warnings, so that a stored year still opens and its record verifies.
+    """
+    trace = current_trace()
+    if trace is not None and not is_tool_asking():
+        trace.warnings.append(diagnostic(OWN_LOOKUP, author_place(), used=name))
 
 
 def note_none_test(value: object) -> None:
@@ -317,10 +331,10 @@ class Expression(MayBeDays):
         return _quotient(other, self)
 
     def __floordiv__(self, other: object) -> Expression:
-        return _quotient(self, other).__floor__()
+        return _floored_quotient(self, other)
 
     def __rfloordiv__(self, other: object) -> Expression:
-        return _quotient(other, self).__floor__()
+        return _floored_quotient(other, self)
 
     def __mod__(self, other: object) -> Expression:
         return _remainder(self, other)
@@ -577,10 +591,17 @@ def _note_type_test(frame: FrameType) -> None:
     """Note that the rule's code in *frame* tests the type of a figure, to which a number might answer otherwise."""
     note_hazard("isinstance()")
     owner, _, method = frame.f_code.co_qualname.rpartition(".")
-    if method in ("__eq__", "__contains__") and is_authors(frame):
+    if method == "__eq__" and is_authors(frame):
         # An author's class compares itself with the figure, without asking the symbol.
-        class_name = owner.rpartition(".")[2]
-        note_unknown_type(class_name)
+        note_unknown_type(owner.rpartition(".")[2])
+    # A calendar may test the type in its `__contains__`, or in a helper of that, and so never find the figure.
+    caller: FrameType | None = frame
+    while caller is not None and is_authors(caller):
+        owner, _, method = caller.f_code.co_qualname.rpartition(".")
+        if method in _LOOKUP_METHODS:
+            note_own_lookup(owner.rpartition(".")[2])
+            return
+        caller = caller.f_back
 
 
 def _is_attribute_of_text_or_enum(name: str) -> bool:
@@ -691,9 +712,25 @@ def ranges_for_sample_points(node: Node) -> list[Interval]:
     return [range_of(node, {POINTS_SETTING: Interval.point(points)}) for points in SAMPLE_STANDARDS]
 
 
+def _floored_quotient(part: object, whole: object) -> Expression:
+    """Return `part // whole`, and refuse it for a `Decimal` that can be negative, which Python cuts towards zero."""
+    quotient = _quotient(part, whole).__floor__()
+    trace = current_trace()
+    if trace is None or not trace.decimal_parameters:
+        return quotient
+    # What `int` or `math.floor` has made of a decimal is an int, and is floored like any other.
+    fractional = [node_of(value) for value in (part, whole) if _kind(value) is Kind.FRACTION]
+    decimals = [
+        symbol.name for symbol in symbols(*fractional) if symbol.name in trace.decimal_parameters
+    ]
+    if decimals and not all(trace.proves_not_negative(node_of(value)) for value in (part, whole)):
+        trace.warnings.append(diagnostic(NEGATIVE_DECIMAL, author_place(), name=decimals[0]))
+    return quotient
+
+
 def _remainder(part: object, whole: object) -> Expression:
     """Return `part % whole`, written as `part − floor(part / whole) × whole`, since formulas have no such operator."""
-    rest = build_expression(Op.SUBTRACT, part, _quotient(part, whole).__floor__() * whole)
+    rest = build_expression(Op.SUBTRACT, part, _floored_quotient(part, whole) * whole)
     divisor = node_of(whole)
     if isinstance(divisor, Constant):  # ranges would not see that the rest lies between 0 and it
         low, high = sorted((NOTHING, divisor.value))

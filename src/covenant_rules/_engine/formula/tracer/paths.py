@@ -7,7 +7,7 @@ That later call follows a *script*, the decisions up to and including the no, an
 
 from __future__ import annotations
 
-from collections.abc import Callable, Sequence
+from collections.abc import Callable, Collection, Sequence
 from contextvars import ContextVar
 from enum import Enum
 
@@ -17,7 +17,7 @@ from covenant_rules._common.diagnostics import Diagnostic, FormulaError, Span, d
 from covenant_rules._engine.formula.facts import Facts
 from covenant_rules._engine.formula.places import author_place
 from covenant_rules._engine.formula.tracer.levels import Spellings
-from covenant_rules._engine.formula.tree import Node
+from covenant_rules._engine.formula.tree import ZERO, Node
 
 MAX_PATHS = 1024
 MAX_DECISIONS = 200  # on one path; a loop that ends by a figure reaches it
@@ -85,10 +85,11 @@ class Trace:
         is_literal: whether the function itself is traced, as before 0.4.0, and not its copy with exact decimals.
         start: what is known before any condition.
         known_paths: those of another trace, if this one is only to see whether the rule takes them again.
+        decimal_parameters: the names of the parameters that the rule declares as `Decimal`.
         faults: what refuses the rule, but lets the trace go on to find more of its kind.
         hazards: what the rule did that a symbol may answer otherwise than a number would.
         suspicions: what is mostly harmless, such as a figure in a log; many samples decide.
-        warnings: what is allowed, but hardly meant.
+        warnings: what is hardly meant, and what is refused only where a covenant uses the rule.
         has_decisions: whether Python ever asked for the truth of a figure.
         has_int_paths: whether a conversion took paths that `IntPaths.NEVER` would spare.
         numpy_place: where NumPy was last given a figure in the present call.
@@ -100,6 +101,7 @@ class Trace:
     is_literal: bool = False
     start: Facts = field(factory=Facts)
     known_paths: Sequence[Path] = field(default=(), kw_only=True)
+    decimal_parameters: Collection[str] = field(default=(), kw_only=True)
     paths: list[Path] = field(factory=list)
     faults: list[Diagnostic] = field(factory=list)
     hazards: list[Diagnostic] = field(factory=list)
@@ -118,6 +120,11 @@ class Trace:
     def facts(self) -> Facts:
         """What is known at this point of the present call."""
         return self._decisions[-1].facts if self._decisions else self.start
+
+    def proves_not_negative(self, node: Node) -> bool:
+        """Say whether *node* is known to be 0 or more at this point of the present call."""
+        low = self.facts.range_of(node).low
+        return (low is not None and low >= 0) or self.facts.proves_at_least(node, ZERO)
 
     def explore(self, call: Callable[[], Node]) -> None:
         """Repeat *call* until it has taken every path.

@@ -40,7 +40,7 @@ from covenant_rules._engine.formula.tracer.expression import (
     note_fault,
     note_hazard,
     note_none_test,
-    note_unknown_type,
+    note_own_lookup,
     refusal,
 )
 from covenant_rules._engine.formula.tracer.levels import Level, number_of_level
@@ -451,7 +451,7 @@ def _equals_a_key(item: object, keys: Iterable[object]) -> bool:
     is_dict_or_set = isinstance(keys, dict | set | frozenset)
     if is_dict_or_set and isinstance(getattr(type(keys), "__contains__", None), FunctionType):
         # A subclass with its own `in` may hold more than its keys, as a calendar of holidays does.
-        note_unknown_type(type(keys).__name__)
+        note_own_lookup(type(keys).__name__)
     return any(item == key for key in sorted(keys, key=repr))
 
 
