@@ -90,13 +90,13 @@ def kit_tests(environment):
 
 @pytest.mark.slow
 def test_one_line_under_pytest(kit_tests):
-    """`conformance` is rules × 15 tests, and one of the sector; expected failures are strict, reasoned, and name a check."""
+    """`conformance` is rules × 16 tests, and one of the sector; expected failures are strict, reasoned, and name a check."""
     said = kit_tests.stdout
     assert kit_tests.returncode != 0
-    assert outcomes(said, "healthy") == {"PASSED": 2 * 15 + 1}
-    assert outcomes(said, "fault") == {"PASSED": 15, "FAILED": 1}
-    assert outcomes(said, "expected") == {"PASSED": 16}
-    assert outcomes(said, "strict") == {"PASSED": 14, "FAILED": 2}
+    assert outcomes(said, "healthy") == {"PASSED": 2 * 16 + 1}
+    assert outcomes(said, "fault") == {"PASSED": 16, "FAILED": 1}
+    assert outcomes(said, "expected") == {"PASSED": 17}
+    assert outcomes(said, "strict") == {"PASSED": 15, "FAILED": 2}
     assert "K02 wrong_way.share (words): expected to fail, but passed" in said
     for module, reason in {
         "no_reason": "the expected failure `K07 wrong_way.share` has no reason",
@@ -109,7 +109,7 @@ def test_one_line_under_pytest(kit_tests):
         assert reason in said
 
 
-CLOSING = "{} 1.0: {} × 15 checks = {} run, {} passed, {} expected failures, {} failed, 0 skipped"
+CLOSING = "{} 1.0: {} × 16 checks = {} run, {} passed, {} expected failures, {} failed, 0 skipped"
 
 
 def check(environment, sector, *options, **variables):
@@ -133,10 +133,10 @@ def test_the_closing_line_counts(environment):
     """The last line says how many rules, checks, passes and failures there were, and the exit code agrees."""
     environment.install("wrong_way", FAULTY / "wrong_way.py")
     assert check(environment, "parks", "--commit")[:2] == (
-        0, CLOSING.format("parks", "2 rules", 30, 30, 0, 0),
+        0, CLOSING.format("parks", "2 rules", 32, 32, 0, 0),
     )  # fmt: skip
     assert check(environment, "wrong_way")[:2] == (
-        1, CLOSING.format("wrong_way", "1 rule", 15, 13, 0, 2),
+        1, CLOSING.replace("16", "15").format("wrong_way", "1 rule", 15, 13, 0, 2),  # K20 awaits a `--commit`
     )  # fmt: skip
 
 
@@ -154,8 +154,8 @@ def test_expected_failures_are_counted_apart(environment):
     """)
     done = environment.run("-c", program, **{ALLOWED_PLUGINS_VARIABLE: "wrong_way"})
     assert done.stdout.splitlines() == [
-        "True " + CLOSING.format("wrong_way", "1 rule", 15, 14, 1, 0),
-        "False " + CLOSING.format("wrong_way", "1 rule", 15, 13, 0, 2),
+        "True " + CLOSING.format("wrong_way", "1 rule", 16, 15, 1, 0),
+        "False " + CLOSING.format("wrong_way", "1 rule", 16, 14, 0, 2),
     ], done.stderr
 
 
@@ -165,7 +165,7 @@ def test_a_function_cannot_end_the_kit(environment):
     environment.install("exits_when_called", FAULTY / "exits_when_called.py")
     code, closing, _ = check(environment, "exits_when_called", "--commit")
     assert (code, closing) == (
-        1, CLOSING.format("exits_when_called", "1 rule", 15, 12, 0, 3),
+        1, CLOSING.format("exits_when_called", "1 rule", 16, 13, 0, 3),
     )  # fmt: skip
 
 

@@ -85,7 +85,7 @@ def test_a_broken_law_is_caught_and_harms_nobody(names, environment, undisturbed
 
 
 def test_every_law_of_the_kit_is_broken_by_a_plugin():
-    """Each of the fifteen checks has a plugin that only it, or it first, catches."""
+    """Each of the sixteen checks has a plugin that only it, or it first, catches."""
     assert {codes[0] for codes in CODES.values()} >= {check.code for check in CHECKS}
 
 

@@ -97,7 +97,7 @@ def test_a_new_check_binds_a_plugin_only_after_its_next_commit(monkeypatch, tmp_
         return max(check.code for check, _ in kit._binding_checks(found))
 
     kit.commit(found)
-    for code, before in (("K20", "K19"), ("K21", "K20")):
+    for code, before in (("K21", "K20"), ("K22", "K21")):
         monkeypatch.setattr(kit, "READY_CHECKS", (*kit.READY_CHECKS, Check(code, READY_CHECKS[0].run)))
         assert planned() == before
         kit.commit(found)

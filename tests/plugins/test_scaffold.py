@@ -54,7 +54,7 @@ def test_the_new_package_passes_its_kit(written):
     """The command ends by running the kit on what it wrote, and says how many checks passed."""
     folder, said = written
     assert said["passed"] is True
-    assert said["kit"].endswith("2 rules × 15 checks = 30 run, 30 passed, 0 expected failures, 0 failed, 0 skipped")
+    assert said["kit"].endswith("2 rules × 16 checks = 32 run, 32 passed, 0 expected failures, 0 failed, 0 skipped")
     files = [path.relative_to(folder) for path in folder.rglob("*") if path.is_file()]
     hidden = {".hypothesis", "__pycache__"}  # what tools leave behind
     assert sorted(str(path) for path in files if not hidden & {*path.parts}) == [
@@ -70,10 +70,10 @@ def test_the_new_package_passes_its_kit(written):
 
 
 def test_its_own_tests_pass_in_its_folder(written):
-    """Its author runs pytest at once: fifteen checks of each rule, four of its ready criterion, two cases."""
+    """Its author runs pytest at once: sixteen checks of each rule, four of its ready criterion, two cases."""
     done = run(sys.executable, "-m", "pytest", *QUIET, cwd=written[0], PYTHONPATH=str(written[0]))
     assert done.returncode == 0, done.stdout
-    assert "37 passed" in done.stdout
+    assert "39 passed" in done.stdout
 
 
 def test_a_rule_is_at_most_twenty_lines(tmp_path):
@@ -139,4 +139,4 @@ def test_from_wheels_in_a_fresh_environment(written, elsewhere, tmp_path):
     assert found["tourism"] == ("loaded", "covenant-rules-tourism", 2)
     done = run(python, "-m", "pytest", *QUIET, cwd=tmp_path)
     assert done.returncode == 0, done.stdout + done.stderr
-    assert "37 passed" in done.stdout
+    assert "39 passed" in done.stdout

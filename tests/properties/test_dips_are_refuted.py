@@ -328,22 +328,70 @@ def test_a_refutation_on_a_guess_says_so_and_its_way_out_works(has_solver, monke
     decision = covenant_with("core.decision", {"rows": rows})
     function = covenant_with(declared(fewer_points_when_idle, better="higher"))
 
-    text = cr.prove(decision).text("en")
-    assert "No rule states that more of this figure is better; that is a guess from the points of 1." in text
-    assert "write the rule as a Python function whose first figure is the result" in text
-    proof = cr.prove(function)
-    assert proof
-    assert proof.undirected == ("due",)
-    assert (
-        "(due): a better value can lose points in 1, whose rule states a direction only for its first figure"
-        in opening_of(proof)
-    )
+    for covenant in (decision, function):
+        text = cr.prove(covenant).text("en")
+        assert "No rule states that more of this figure is better; that is a guess from the points of 1." in text
+        assert 'name it: `undirected=["due"]`' in text
+        proof = cr.prove(covenant, undirected=["due"])
+        assert proof
+        assert proof.undirected == ("due",)
+        assert opening_of(proof).startswith("Proved, but not for every figure")
+        assert opening_of(proof).endswith("named as `undirected`: “Due” (due).")
 
     if not has_solver:
         monkeypatch.setitem(sys.modules, "z3", None)
     with warnings.catch_warnings():
         warnings.simplefilter("error" if has_solver else "ignore", UserWarning)
-        invariants(function)("better_never_scores_less")
+        invariants(function, undirected=["due"])("better_never_scores_less")
+        with pytest.raises(AssertionError, match="more of `due` is better"):
+            invariants(function)("better_never_scores_less")
+
+
+def test_naming_one_figure_excuses_no_other_and_a_wrong_name_is_refused():
+    covenant = covenant_with(declared(with_context(has_dip=True)["fall"], better="lower"))
+
+    assert {answer.figure for answer in cr.prove(covenant, undirected=["due"]).refuted} == {"x"}
+    with pytest.raises(cr.SpecError, match=r"(?s)E362.*`dew`.*the ids are: x, due"):
+        cr.prove(covenant, undirected=["dew"])
+
+
+def falling_fine(x: Figure, faults: Count, /, *, points: Points) -> Points:
+    """Nine faults cost 4.5 points, and ten cost 2."""
+    fine = 0.5 * faults if faults < 10 else 2
+    return max(points * x / 1000 - fine, 0)
+
+
+@pytest.mark.parametrize("better", ["higher", None])
+def test_a_loss_in_a_later_figure_is_refuted(better):
+    covenant = covenant_with(declared(falling_fine, better=better), order=("x", "faults"))
+
+    assert {answer.figure for answer in cr.prove(covenant).refuted} == {"faults"}
+    with pytest.raises(AssertionError, match="less of `faults` is better"):
+        invariants(covenant)("better_never_scores_less")
+
+
+def by_promptness(limits, shares):
+    files = Annotated[int, Quantity("count", low=0, high=20_000)]
+
+    def prompt(a: files, b: files, c: files, d: files, late: files, /, *, points: Points) -> Points:
+        if a + b + c + d + late == 0:
+            return 0
+        rate = (5 * a + 3 * b + 2 * c + d) / (5 * (a + b + c + d + late))
+        return points * next((share for limit, share in zip(limits, shares, strict=True) if rate > limit), rate / 2)
+
+    return cr.covenant_of("Covenant", [m.Criterion("1", "Task", 100, rule=declared(prompt, better="higher"))])
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("limits", [(0.98, 0.95, 0.9), (0.8, 0.62, 0.6), (0.999, 0.995, 0.99)])
+def test_swapped_bands_are_found_where_the_solver_gives_up(limits, monkeypatch):
+    monkeypatch.setattr(Losses, "find", lambda *_: UNKNOWN)
+
+    refuted = cr.prove(by_promptness(limits, (1, 0.9, 0.95))).refuted
+
+    worse, better = next(answer for answer in refuted if answer.figure == "1_a").witnesses
+    assert (worse.points, better.points) == (95, 90)
+    assert not cr.prove(by_promptness(limits, (1, 0.95, 0.9))).refuted
 
 
 def test_a_stated_direction_or_a_lone_figure_is_no_guess():
@@ -351,8 +399,7 @@ def test_a_stated_direction_or_a_lone_figure_is_no_guess():
     table = {"< 70": 0, "70 ..< 80": 6, "80 ..< 90": 4, ">= 90": 10}
     lone = cr.covenant_of("Covenant", [m.Criterion("1", "Task", 10, rule="core.banded", with_={"table": table})])
 
-    for covenant in (covenant_with(stated), lone):
-        proof = cr.prove(covenant)
+    for proof in (cr.prove(covenant_with(stated), undirected=["due"]), cr.prove(lone)):
         assert proof.refuted
         assert "guess" not in proof.text("en")
 

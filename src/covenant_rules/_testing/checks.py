@@ -1,4 +1,4 @@
-"""K01 to K15: the checks of the conformance kit for one rule, each a function that yields its failures.
+"""K01 to K15 and K20: the checks of the conformance kit for one rule, each a function that yields its failures.
 
 `rule.reading` has what tracing found. A `Call` is a drawn sample of evidence and settings, which either the function
 or the formula can evaluate.
@@ -21,12 +21,15 @@ from typing import Any, get_args
 import numpy as np
 from attrs import evolve, frozen
 
+from covenant_rules._analysis.proofs.best_values import Best, best_values
+from covenant_rules._analysis.proofs.claims import SIGNS, wholes_in
 from covenant_rules._common.diagnostics import CovenantError
 from covenant_rules._common.language import Language, Text, exact_text, word
+from covenant_rules._engine.formula.curves import Dip, find_dip
 from covenant_rules._engine.formula.direction import Direction, direction
 from covenant_rules._engine.formula.lowering import Shape, lower_to_program
 from covenant_rules._engine.formula.program import UnsupportedFormulaError
-from covenant_rules._engine.formula.quantity import Quantity
+from covenant_rules._engine.formula.quantity import Quantity, Unit
 from covenant_rules._engine.formula.ranges import range_of
 from covenant_rules._engine.formula.reading import ParameterKind, Yield
 from covenant_rules._engine.formula.table import Table
@@ -36,12 +39,26 @@ from covenant_rules._engine.formula.tracer.slips import (
     INEXACT_CONSTANT,
     REVERSED_CLAMP,
 )
-from covenant_rules._engine.formula.tree import Apply, Constant, Node, arrange, evaluate, symbols
+from covenant_rules._engine.formula.tree import (
+    Apply,
+    Constant,
+    Node,
+    Symbol,
+    arrange,
+    evaluate,
+    symbols,
+)
 from covenant_rules._engine.formula.units_of_measure import title_scale
 from covenant_rules._engine.formula.words import readable_value, workings_of
 from covenant_rules._engine.rules.editions import edition_name
 from covenant_rules._engine.rules.registry import CORE
-from covenant_rules._engine.rules.rule import Better, Rule, build_rule, fits_declared_result
+from covenant_rules._engine.rules.rule import (
+    POINTS_SETTING,
+    Better,
+    Rule,
+    build_rule,
+    fits_declared_result,
+)
 from covenant_rules._engine.rules.sector import IDENTIFIER
 from covenant_rules._frames.exact.program import ColumnProgram
 from covenant_rules._testing.fresh_processes import (
@@ -50,7 +67,13 @@ from covenant_rules._testing.fresh_processes import (
     forbidden_imports,
 )
 from covenant_rules._testing.published import Publication
-from covenant_rules._testing.samples import Call, exact_value_text, quantity_of, samples
+from covenant_rules._testing.samples import (
+    Call,
+    exact_value_text,
+    least_points,
+    quantity_of,
+    samples,
+)
 from covenant_rules._testing.schemas import disagreements
 from covenant_rules._testing.subject import SectorUnderTest
 
@@ -267,6 +290,70 @@ def _values_to_compare(value: Fraction, quantity: Quantity) -> list[Fraction]:
     return [other for other in sorted(higher | ends) if other != value and limits.contains(other)]
 
 
+def fair(tested: SectorUnderTest, rule: Rule) -> Failures:
+    """Check that no better value of any figure earns less, unless the author has named the figure as `undirected`."""
+    if any(parameter.table is not None for parameter in rule.parameters):
+        return  # a drawn table has any points, in any order
+    usual = map(_with_usual_standard, _samples(rule))
+    # A setting of 0 switches a part of the rule off.
+    calls = {call.formula: call for call in usual if 0 not in call.settings.values()}
+    for parameter in rule.evidence:
+        full_name = f"{rule.id}.{parameter.name}"
+        if full_name not in tested.undirected and (loss := _constant_loss(calls, parameter.name)):
+            yield f'{loss}; if you mean that, pass `undirected=["{full_name}"]`, or `--undirected {full_name}`'
+
+
+USUAL_STANDARD = Fraction(10)
+
+
+def _with_usual_standard(call: Call) -> Call:
+    """Return *call* with the standard points of a usual criterion; of one drawn point, any fine would leave nothing."""
+    if POINTS_SETTING not in call.settings:
+        return call
+    standard = max(USUAL_STANDARD, least_points(call.rule))
+    return evolve(call, settings={**call.settings, POINTS_SETTING: standard})
+
+
+def _constant_loss(calls: Mapping[Node, Call], name: str) -> str | None:
+    """Return, in words, how a better value of the figure *name* earns less, if it does in every formula of *calls*.
+
+    A loss with only some settings is no flaw of the rule, since drawn settings may put its thresholds out of order.
+    """
+    losses = []
+    for formula, call in calls.items():
+        figure = next((symbol for symbol in symbols(formula) if symbol.name == name), None)
+        if figure is None or direction(formula, name) is Direction.STEADY:
+            continue  # it does not count with these settings
+        dip = _dip_in(call.rule, formula, figure)
+        if dip is None:
+            return None
+        lower = evolve(call, evidence={**call.evidence, **dip.background, name: dip.low})
+        losses.append(
+            f"a better `{name}` earns less: {_call_text(lower)} gives {exact_text(dip.at_low)},"
+            f" and with {name}={exact_value_text(dip.high, figure.quantity)} {exact_text(dip.at_high)}"
+        )
+    return losses[0] if losses else None
+
+
+def _dip_in(rule: Rule, formula: Node, figure: Symbol) -> Dip | None:
+    """Return a place where *formula* moves against the better direction of *figure*, if that has one.
+
+    As in a proof, it is the direction that the rule states, or else that of the end with the best points.
+    """
+    # A formula that is proved to move one way has no dip, and K07 compares that way with `better`.
+    if direction(formula, figure.name) is not Direction.UNKNOWN:
+        return None
+    is_first = figure.name == rule.evidence[0].name
+    if is_first and rule.better is not None and not may_move_either_way(rule):
+        return find_dip(formula, figure, SIGNS[rule.better])
+    if figure.quantity.unit is Unit.LEVEL or figure.name in wholes_in([formula]):
+        return None  # levels may be mere kinds, and a whole is what the result is measured against
+    best = best_values(formula, figure, is_first=is_first)
+    if best not in (Best.HIGHEST, Best.LOWEST):
+        return None
+    return find_dip(formula, figure, 1 if best is Best.HIGHEST else -1)
+
+
 def pure(tested: SectorUnderTest, rule: Rule) -> Failures:
     """Check that tracing the rule again gives the same fingerprint, in this process and in fresh ones."""
     # A function that reads the clock, a random number or the like gives another formula when it is traced again.
@@ -400,4 +487,7 @@ LAWS = (
     identity, words, faithful, total, limited, columnar, directed, pure, schema, explained, edges,
     documented, light, isolated, stable,
 )  # fmt: skip
-CHECKS = tuple(Check(f"K{number:02}", law) for number, law in enumerate(LAWS, start=1))
+CHECKS = (
+    *(Check(f"K{number:02}", law) for number, law in enumerate(LAWS, start=1)),
+    Check("K20", fair),
+)

@@ -1,6 +1,6 @@
 """Run the conformance kit on a sector, with or without pytest, and count what ran.
 
-Each check has a code from K01 to K19, and is run on a rule, on a ready definition such as a criterion, or on the whole
+Each check has a code from K01 to K20, and is run on a rule, on a ready definition such as a criterion, or on the whole
 sector. The code of the newest check is committed with the fingerprints. Only the checks up to that one are *binding*,
 so a newer kit fails no released plugin. An author may list *expected failures*, which then must fail.
 """
@@ -8,9 +8,9 @@ so a newer kit fails no released plugin. An author may list *expected failures*,
 from __future__ import annotations
 
 import json
-from collections.abc import Callable, Iterator, Mapping
+from collections.abc import Callable, Iterable, Iterator, Mapping
 
-from attrs import frozen
+from attrs import evolve, frozen
 
 from covenant_rules._common.language import Language, Text, say, word
 from covenant_rules._engine.rules.definitions import INDICATOR, USE
@@ -142,7 +142,7 @@ class Conformance:
             language,
             Text.same("{} {}").filled(sector.id, version),
             len(sector.rules),
-            len(CHECKS),
+            len({outcome.check for outcome in of_rules}),
             len(verdicts),
             verdicts.count("passed"),
             verdicts.count("expected failure"),
@@ -181,14 +181,14 @@ def _failed_wrongly_before(tested: SectorUnderTest, check: Check, rule: Checked)
 
 
 def run_conformance_checks(
-    name: str, *, expected_failures: Mapping[str, str] = NO_FAILURES
+    name: str, *, expected_failures: Mapping[str, str] = NO_FAILURES, undirected: Iterable[str] = ()
 ) -> Conformance:
     """Run every check on every rule of the sector *name*.
 
     Raises:
         ConformanceFailure: the sector is not there, cannot be loaded, or has no rules.
     """
-    tested = _checkable_sector(name, expected_failures)
+    tested = _checkable_sector(name, expected_failures, undirected)
     outcomes = [
         check_one(tested, check, rule, expected_failures) for check, rule in _binding_checks(tested)
     ]
@@ -213,9 +213,14 @@ def _every_check(tested: SectorUnderTest) -> Iterator[tuple[Check, Checked]]:
         yield SECTOR_IS_STABLE, tested.sector
 
 
-def _checkable_sector(name: str, expected: Mapping[str, str]) -> SectorUnderTest:
-    """Load the sector *name*; refuse it if it is empty, or an *expected* failure is unknown or has no reason."""
-    tested = load_tested(name)
+def _checkable_sector(
+    name: str, expected: Mapping[str, str], undirected: Iterable[str]
+) -> SectorUnderTest:
+    """Load the sector *name*.
+
+    Refuse it if it is empty, an *expected* failure is unknown or has no reason, or an *undirected* figure is unknown.
+    """
+    tested = evolve(load_tested(name), undirected=tuple(undirected))
     if not (tested.sector.rules or tested.sector.ready):
         raise ConformanceFailure(
             f"K01 identity: sector `{name}` has no rules, so nothing would be checked"
@@ -226,17 +231,25 @@ def _checkable_sector(name: str, expected: Mapping[str, str]) -> SectorUnderTest
             raise ConformanceFailure(f"the expected failure `{failure}` names no check of a rule")
         if not reason.strip():
             raise ConformanceFailure(f"the expected failure `{failure}` has no reason")
+    rules = tested.sector.rules.values()
+    figures = [f"{rule.id}.{figure.name}" for rule in rules for figure in rule.evidence]
+    for figure in tested.undirected:
+        if figure not in figures:
+            raise ConformanceFailure(
+                f"`undirected` names `{figure}`, but the figures are: {', '.join(figures)}"
+            )
     return tested
 
 
 def conformance(
-    name: str, *, expected_failures: Mapping[str, str] = NO_FAILURES
+    name: str, *, expected_failures: Mapping[str, str] = NO_FAILURES, undirected: Iterable[str] = ()
 ) -> Callable[..., None]:
     """Return a test function that runs every check on every rule of the sector *name*.
 
     Args:
         name: the sector: installed, or a module `covenant_rules_NAME` that can be imported.
         expected_failures: known failures, `{"K07 police.rule": "reason"}`; they must fail.
+        undirected: the figures in which a loss is meant, each after its rule: `["tourism.quality.visits"]`.
 
     Raises:
         ConformanceFailure: the sector cannot be loaded.
@@ -245,7 +258,7 @@ def conformance(
     """
     import pytest  # noqa: PLC0415  (the kit runs without pytest too)
 
-    tested = _checkable_sector(name, expected_failures)
+    tested = _checkable_sector(name, expected_failures, undirected)
     cases = [
         pytest.param(check, rule, id=f"{check.code}-{check.title.en}-{_checked_name(check, rule)}")
         for check, rule in _binding_checks(tested)

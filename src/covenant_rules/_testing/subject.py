@@ -47,6 +47,7 @@ class SectorUnderTest:
         sector: the sector as the engine loaded it.
         module: the module that supplies it.
         installed: whether it was found by its entry point.
+        undirected: the figures in which its author means a loss, such as `tourism.quality.visits`.
     """
 
     name: str
@@ -54,6 +55,7 @@ class SectorUnderTest:
     sector: LoadedSector
     module: ModuleType
     installed: bool
+    undirected: tuple[str, ...] = ()
 
     @property
     def file(self) -> Path:

@@ -42,6 +42,19 @@ def test_the_command_says_what_it_found(definition, language, code, sentence, tm
     assert sentence in capsys.readouterr().out
 
 
+def test_the_command_takes_the_figures_in_which_a_loss_is_meant(tmp_path, capsys):
+    dipping = covenant(
+        [criterion(10, banded("x", {"< 70": 0, "70 ..< 80": 6, "80 ..< 90": 4, ">= 90": 10}))], {"x": SHARE}
+    )
+    command = ["check", "--prove", written(tmp_path, dipping), "--lang", "en"]
+
+    assert run(command) == 1
+    assert run([*command, "--undirected", "x"]) == 0
+    assert "named as `undirected`" in capsys.readouterr().out
+    assert run([*command, "--undirected", "y"]) == 1
+    assert "E362" in capsys.readouterr().err
+
+
 def test_json_has_the_diagnostics_and_a_proof_of_each_covenant(tmp_path, capsys):
     written(tmp_path / "a", SOUND)
     written(tmp_path / "b", TOO_MANY)

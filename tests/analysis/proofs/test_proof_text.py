@@ -198,7 +198,7 @@ def test_the_opening_shows_the_warning_of_a_table_in_short_numbers():
     assert warning.endswith("10 at 100, 0 at 100.01.")
 
 
-def test_a_loss_beside_the_stated_result_is_said():
+def test_a_loss_beside_the_stated_result_is_refuted():
     rate = Annotated[Number, Quantity("percent", low=0, high=100)]
 
     @Sector("office", vi="Văn phòng", en="Office").rule(vi="Hai mức", en="Two bands", better="higher")
@@ -211,6 +211,5 @@ def test_a_loss_beside_the_stated_result_is_said():
 
     proof = cr.prove(cr.covenant_of("Covenant", [cr.Criterion("1", "Result", 10, rule=exchanged)]))
 
-    assert proof.undirected == ("1_pleased",)
-    assert "a better value can lose points in 1, " in proof.text("en")
-    assert "not examined whether" not in proof.text("en")
+    assert proof.undirected == ()
+    assert "(1_pleased) loses 2 points in 1 “Result”, from 7 to 5." in proof.text("en")

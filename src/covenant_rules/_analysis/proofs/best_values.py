@@ -1,8 +1,7 @@
 """Finds where a formula gives its best points for one figure: at an end of its values, or in the middle.
 
-A *curve* holds the points at rising values of one figure. The other symbols meanwhile keep fixed values, called a
-*background*. A *dip* is a stretch where a better value earns less. It hides the figure's direction from `directions`,
-but leaves its best end in place. A *margin* is the difference of two compared values, and so is 0 at a threshold.
+It compares the curves of `curves.py` in many backgrounds. A dip hides the figure's direction from `directions`, but
+leaves its best end in place.
 
 Values are only tried here, and so nothing is proved: the result decides which question the solver is asked.
 """
@@ -17,22 +16,12 @@ from itertools import pairwise, product
 from math import prod
 from random import Random
 
-from covenant_rules._analysis.proofs.space import ROUND_NUMBERS
 from covenant_rules._engine.compiled.switches import split_variable_name
 from covenant_rules._engine.formula import tree
-from covenant_rules._engine.formula.table import Table
-from covenant_rules._engine.formula.tree import (
-    COMPARING,
-    Apply,
-    Calculation,
-    Constant,
-    Node,
-    Symbol,
-)
+from covenant_rules._engine.formula.curves import ROUND_NUMBERS, Curve
+from covenant_rules._engine.formula.tree import Node, Symbol
 
 MOST_COMBINATIONS = 64
-MOST_REFINEMENTS = 6
-LONGEST_LEAP = 10  # times its own size, from one value that was tried to the next
 
 
 class Best(Enum):
@@ -58,7 +47,7 @@ def best_values(formula: Node, figure: Symbol, *, is_first: bool) -> Best:
     The figure is run through its values many times, each time with other fixed values for the remaining symbols.
     *is_first* says whether the figure is the first that the rule takes, which is usually its result.
     """
-    curve = _Curve(formula, figure)
+    curve = Curve(formula, figure)
     # For each place at which a curve peaks, the highest peak.
     top_by_place: dict[Best, Fraction] = {}
     usual_curves = []
@@ -105,7 +94,7 @@ def _sets_bar(formula: Node, figure: Symbol, result: Symbol, best_end: Best) -> 
     worst_first = _values_to_try(formula, figure, usual)
     if best_end is Best.LOWEST:
         worst_first.reverse()
-    along_result = _Curve(formula, result)
+    along_result = Curve(formula, result)
     backgrounds = [{**usual, figure.name: value} for value in worst_first]
     curves = [along_result.points_by_value(background) for background in backgrounds]
 
@@ -127,7 +116,7 @@ def _sets_bar(formula: Node, figure: Symbol, result: Symbol, best_end: Best) -> 
 
 
 def _dips(
-    along_result: _Curve,
+    along_result: Curve,
     backgrounds: Sequence[Mapping[str, Fraction]],
     curves: Sequence[Mapping[Fraction, Fraction]],
 ) -> Iterator[tuple[list[Fraction], list[Fraction]]]:
@@ -191,7 +180,7 @@ def _values_to_try(
     formula: Node, symbol: Symbol, background: Mapping[str, Fraction]
 ) -> list[Fraction]:
     """Return the ends of a symbol's range and its values beside each threshold, in rising order."""
-    return list(_Curve(formula, symbol).points_by_value(background))
+    return list(Curve(formula, symbol).points_by_value(background))
 
 
 def _usual_values(formula: Node) -> dict[str, Fraction]:
@@ -209,69 +198,3 @@ def _sampled_combinations(axes: Sequence[Sequence[Fraction]]) -> list[tuple[Frac
         return list(product(*axes))
     chance = Random(0)  # noqa: S311
     return [tuple(chance.choice(axis) for axis in axes) for _ in range(MOST_COMBINATIONS)]
-
-
-class _Curve:
-    """The values of a formula along one figure."""
-
-    def __init__(self, formula: Node, figure: Symbol) -> None:
-        self._figure = figure
-        nodes = tree.arrange([formula])
-        margins = [margin for margin in _margins(nodes) if figure in tree.symbols(margin)]
-        self._calculation = Calculation.of([formula, *dict.fromkeys(margins)])
-        self._constants = [node.value for node in nodes if isinstance(node, Constant)]
-
-    def at(self, others: Mapping[str, Fraction], value: Fraction) -> Fraction:
-        """Return the points for one *value* of the figure."""
-        return self._calculation({**others, self._figure.name: value})[0]
-
-    def points_by_value(self, others: Mapping[str, Fraction]) -> dict[Fraction, Fraction]:
-        """Return the points by rising value of the figure: at its ends, and on both sides of each threshold.
-
-        The first round tries values near likely thresholds. Each further one looks where a margin changed its sign.
-        """
-        quantity = self._figure.quantity
-        likely_thresholds = [*map(Fraction, ROUND_NUMBERS), *self._constants, *others.values()]
-        points: dict[Fraction, Fraction] = {}
-        margins = {}
-        for _ in range(MOST_REFINEMENTS):
-            untried = set(quantity.probes(likely_thresholds)) - points.keys()
-            if not untried:
-                break
-            for value in untried:
-                # The calculation gives the points, and then every margin.
-                results = self._calculation({**others, self._figure.name: value})
-                points[value] = results[0]
-                margins[value] = results[1:]
-            likely_thresholds = list(_crossings(margins))
-        return dict(sorted(points.items()))
-
-
-def _margins(nodes: Sequence[Node]) -> Iterator[Node]:
-    """Yield, for each comparison among *nodes*, a formula that is 0 at its threshold."""
-    for node in nodes:
-        if isinstance(node, Apply) and node.op in COMPARING:
-            yield from (tree.subtract(left, right) for left, right in pairwise(node.args))
-        elif isinstance(node, Apply) and isinstance(node.data, Table):
-            for row in node.data.rows:
-                for column, band in zip(node.args, row.bands, strict=True):
-                    yield from (tree.subtract(column, Constant(limit)) for limit in band.limits)
-
-
-def _crossings(margins: Mapping[Fraction, Sequence[Fraction]]) -> Iterator[Fraction]:
-    """Yield the values of a figure at which a comparison may flip, so that they are tried next.
-
-    *margins* holds, for each value tried so far, the difference between the two sides of every comparison.
-    If one is -2 at the value 10 and 3 at 20, it is probably 0 at 14.
-    """
-    for low, high in pairwise(sorted(margins)):
-        for before, after in zip(margins[low], margins[high], strict=True):
-            # The signs differ, or one is 0. The numerators carry the signs, and are cheaper to multiply.
-            reaches_zero = before.numerator * after.numerator <= 0 and before != after
-            if reaches_zero:
-                yield low + (high - low) * before / (before - after)  # where a straight line does
-                # A curved margin crosses elsewhere, so the midpoint is tried too. A very wide gap is crossed in
-                # bounded leaps instead: between 5 and a million, 55 comes next.
-                is_between_tried_values = before != 0 and after != 0
-                if is_between_tried_values:
-                    yield min((low + high) / 2, low + LONGEST_LEAP * abs(low))

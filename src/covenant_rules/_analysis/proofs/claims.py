@@ -61,7 +61,6 @@ class Claim:
         is_tentative: whether any line may dispute it. The figure may be a plan, whose ambition a bonus rewards.
         is_guessed: whether the sign was only found at sample values of other figures or targets.
         is_guessed_beside_figure: whether those include a figure, which may be the line's real result.
-        is_beside_stated_result: whether it was sampled although the rule states another figure as its result.
     """
 
     sign: int
@@ -71,7 +70,6 @@ class Claim:
     is_tentative: bool = False
     is_guessed: bool = False
     is_guessed_beside_figure: bool = False
-    is_beside_stated_result: bool = False
 
 
 def claimed_direction(claims: Iterable[Claim]) -> Better | None:
@@ -92,11 +90,6 @@ def claimed_direction(claims: Iterable[Claim]) -> Better | None:
     return Better.HIGHER if signs == {1} else Better.LOWER
 
 
-def is_refutable(claims: Iterable[Claim]) -> bool:
-    """Say whether a loss in a figure is a flaw. Beside a stated result, the figure may be a baseline or a workload."""
-    return not any(claim.is_beside_stated_result for claim in claims)
-
-
 def claims_of(line: Line, covenant: Covenant) -> dict[str, Claim]:
     """Return, for each figure that bears on the points of *line*, whether the line calls more or less of it better.
 
@@ -106,11 +99,11 @@ def claims_of(line: Line, covenant: Covenant) -> dict[str, Claim]:
         return {}
     sources = [source.node for source in line.sources.values()]
     moves = directions(ranges([line.formula, *sources]))
-    wholes = _wholes_in([line.formula, *sources])
+    wholes = wholes_in([line.formula, *sources])
     if sources and _stated_sign(line):
         # A stated result is no whole even if the rule divides by it, as in plan ÷ result.
         # But if that result is the rate `done / received`, then `received` stays one.
-        divisors_within_sources = _wholes_in(sources)
+        divisors_within_sources = wholes_in(sources)
         stated_results = measures_in(sources[0]) - divisors_within_sources
         wholes -= stated_results
 
@@ -131,7 +124,7 @@ def _yardstick(line: Line, reason: NoDirection) -> Claim:
     return Claim(0, line.effect is Effect.AWARD, is_yardstick=True, reason=reason)
 
 
-def _wholes_in(formulas: Sequence[Node]) -> set[str]:
+def wholes_in(formulas: Sequence[Node]) -> set[str]:
     """Return the figures by which *formulas* divide another figure; `10 / days` has none."""
     wholes: set[str] = set()
     for node in tree.arrange(formulas):
@@ -214,17 +207,14 @@ def _sampled_claim(line: Line, figure: str, moves: Moves, covenant: Covenant) ->
         return _undirected_claim(line, figure, reason, covenant, is_result=is_result)
 
     # Samples prove nothing, so the claim records each ground for doubting it.
-    first_source = next(iter(line.sources.values()), None)
-    is_in_first_source = first_source is not None and figure in moves[first_source.node]
     return Claim(
         sign=sign_of_varied if best is Best.HIGHEST else -sign_of_varied,
         is_award=line.effect is Effect.AWARD,
         is_tentative=not is_result,  # it may be a plan, say, and so other lines may dispute this
         # Other values of the remaining symbols might have shown another direction.
         is_guessed=len(symbols(formula)) > 1,
-        # Another figure may be the line's real result; or the rule even states that it is.
+        # Another figure may be the line's real result.
         is_guessed_beside_figure=bool(other_figures(formula, varied)),
-        is_beside_stated_result=bool(_stated_sign(line)) and not is_in_first_source,
     )
 
 

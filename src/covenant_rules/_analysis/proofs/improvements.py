@@ -5,7 +5,7 @@ A loss between the two reports of a `Rise` refutes a claim only once the real en
 
 from __future__ import annotations
 
-from collections.abc import Iterator, Sequence
+from collections.abc import Collection, Iterator, Sequence
 from itertools import chain
 
 from attrs import evolve
@@ -16,7 +16,7 @@ from covenant_rules._analysis.proofs.losses import Losses, Rise
 from covenant_rules._analysis.proofs.replay import peer_reports_to_try, replay
 from covenant_rules._analysis.proofs.reports import Reports
 from covenant_rules._analysis.proofs.results import Answer, Question, Verdict, Witness
-from covenant_rules._analysis.proofs.solver import IMPOSSIBLE, Figures
+from covenant_rules._analysis.proofs.solver import IMPOSSIBLE, UNKNOWN, Figures
 from covenant_rules._analysis.proofs.tidying import (
     rounded_off,
     with_all_figures,
@@ -58,10 +58,11 @@ def claims_by_figure(reports: Reports) -> dict[str, dict[str | None, list[Claim]
     return {figure: on_figure for figure, on_figure in claims.items() if figure in reports.figures}
 
 
-def improvement_answers(reports: Reports) -> Iterator[Answer]:
+def improvement_answers(reports: Reports, meant_losses: Collection[str]) -> Iterator[Answer]:
     """Yield whether improving a figure can ever cost points, once for each criterion that uses it and for the total.
 
     The answer is proved if no such pair of reports exists, and refuted if the real engine confirms one.
+    Nothing is asked of the measures in *meant_losses*.
     """
     formula = reports.formula
     total = reports.with_registered_values(formula.total)
@@ -71,8 +72,10 @@ def improvement_answers(reports: Reports) -> Iterator[Answer]:
 
     losses = Losses(reports.space, total, reports.aggregates, best_and_worst_report)
     for figure, by_criterion in track_progress(claims_by_figure(reports).items(), "improvements"):
-        period = figure.partition("@")[2] or None
-        nodes = formula.periods[period].nodes
+        measure, _, period = figure.partition("@")
+        if measure in meant_losses:
+            continue
+        nodes = formula.periods[period or None].nodes
         for criterion, claims in by_criterion.items():  # the criterion None is the total
             better = claimed_direction(claims)
             if better is None:  # neither more nor less is meant to be better, so nothing is asked
@@ -84,6 +87,8 @@ def improvement_answers(reports: Reports) -> Iterator[Answer]:
             sign = SIGNS[better]
             signed_node = reports.with_registered_values(node)
             loss = losses.find(signed_node, figure, sign)
+            if loss is UNKNOWN and criterion is not None:  # the whole total is too slow to try
+                loss = losses.find_by_trying(signed_node, figure, sign)
             if loss is IMPOSSIBLE:
                 yield evolve(undecided, verdict=Verdict.PROVED)
                 continue

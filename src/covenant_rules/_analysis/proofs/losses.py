@@ -24,6 +24,7 @@ from covenant_rules._analysis.proofs.space import Space, step_to_try
 from covenant_rules._analysis.proofs.sums import RISING_OPERATORS, replaced, sum_of, terms_of
 from covenant_rules._engine.compiled.switches import Role, split_variable_name
 from covenant_rules._engine.formula import tree
+from covenant_rules._engine.formula.curves import find_dip
 from covenant_rules._engine.formula.direction import Direction, directions
 from covenant_rules._engine.formula.ranges import ranges
 from covenant_rules._engine.formula.tree import Apply, Node, Op, Symbol
@@ -81,6 +82,27 @@ class Losses:
         if key not in self._known:
             self._known[key] = self._search(node, figure, sign, depth + 1)
         return self._known[key]
+
+    def find_by_trying(self, node: Node, figure: str, sign: int) -> Rise | NoFigures:
+        """Return a rise as `find` does, but from values that are tried, for a question that the solver left open."""
+        space = self.space
+        names = space.names_in(node)
+        if figure not in names:  # it counts only through an aggregate
+            return UNKNOWN
+        # The wholes and parts that the formula does not read are left open here; the replay judges the full report.
+        checks = [
+            check
+            for check in space.conditions_on(names)
+            if set(space.names_in(check)) <= set(names)
+        ]
+
+        def is_valid(figures: Figures) -> bool:
+            return all(space.value(check, figures) for check in checks)
+
+        dip = find_dip(node, space.symbols[figure], sign, is_valid)
+        if dip is None:
+            return UNKNOWN
+        return Rise({**dip.background, figure: dip.low}, {figure: dip.high})
 
     def _aggregates_moving_with(self, figure: str) -> list[str]:
         return [

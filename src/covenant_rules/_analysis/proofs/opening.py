@@ -21,13 +21,15 @@ from covenant_rules._engine.compiled.bloc import Bloc
 TABLE_OUT_OF_ORDER = "W331"
 
 
-def opening(verdict: Verdict, undirected: Sequence[str], bloc: Bloc) -> Iterator[Text]:
+def opening(
+    verdict: Verdict, undirected: Sequence[str], meant_losses: Sequence[str], bloc: Bloc
+) -> Iterator[Text]:
     """Yield the verdict, the warnings that it leaves standing, and each unexamined figure with the reason."""
     claims = claims_by_measure(bloc)
     covenants = covenant_by_measure(bloc)
     # Nobody expects a direction of a mere divisor, so it leaves the proof complete.
     unexamined = [name for name in undirected if not is_plain_divisor(claims[name])]
-    is_partial = verdict is Verdict.PROVED and unexamined
+    is_partial = verdict is Verdict.PROVED and (unexamined or meant_losses)
     yield phrase(
         "opening_partial" if is_partial else f"opening_{verdict}", title=bloc.covenant.title
     )
@@ -41,16 +43,15 @@ def opening(verdict: Verdict, undirected: Sequence[str], bloc: Bloc) -> Iterator
             title = figure_title(name, covenants[name])
             yield indented(Text.joined(": ", [title, _reason(claims[name])]))
         yield phrase("state_direction")
+    if meant_losses:
+        titles = [figure_title(name, covenants[name]) for name in meant_losses]
+        yield phrase("meant_losses", figures=Text.joined(", ", titles))
 
 
 def _reason(claims: Mapping[str, Claim]) -> Text:
     """Return why a figure was not examined, given the *claims* of the lines on it, by their ids."""
     if claimed_direction(claims.values()) is not None:
-        # Its direction was only guessed from sample values, and could not be proved. Either a rule states another
-        # figure as its result, so that a loss may be fair; or the solver could not decide.
-        lines = [line for line, claim in claims.items() if claim.is_beside_stated_result]
-        if lines:
-            return phrase("because_beside_result", lines=", ".join(lines))
+        # Its direction was only guessed from sample values, and the solver could not decide it.
         return phrase("because_unsettled", lines=", ".join(claims))
     for reason in NoDirection:  # the likeliest mistake comes first
         lines = [line for line, claim in claims.items() if claim.reason is reason]

@@ -7,7 +7,7 @@ from functools import cached_property, partial
 
 from attrs import evolve
 
-from covenant_rules._analysis.proofs.claims import Claim, claimed_direction, is_refutable
+from covenant_rules._analysis.proofs.claims import Claim, claimed_direction
 from covenant_rules._analysis.proofs.improvements import claims_by_figure, improvement_answers
 from covenant_rules._analysis.proofs.limits import extreme_answers, limit_answers
 from covenant_rules._analysis.proofs.parties import Party, parties_of
@@ -15,17 +15,28 @@ from covenant_rules._analysis.proofs.reach import class_answers, criterion_answe
 from covenant_rules._analysis.proofs.reports import Reports
 from covenant_rules._analysis.proofs.results import Answer, Question, Verdict
 from covenant_rules._analysis.proofs.solver import Solver
+from covenant_rules._analysis.proofs.summary import covenant_by_measure
+from covenant_rules._common.diagnostics import SpecError, diagnostic
 from covenant_rules._common.frozen import FrozenDict
 from covenant_rules._common.progress import track_progress
 from covenant_rules._engine.compiled.bloc import Bloc
 from covenant_rules._engine.formula.interval import Interval
 
+UNKNOWN_UNDIRECTED = "E362"
+
 
 class Prover:
-    """Answers the questions about *bloc*; what one question has found serves the next."""
+    """Answers the questions about *bloc*; what one question has found serves the next.
 
-    def __init__(self, bloc: Bloc, solver: Solver) -> None:
+    No direction is asked of the measures in *meant_losses*, which the caller has named as `undirected`.
+
+    Raises:
+        SpecError: one of them is no measure of the covenant.
+    """
+
+    def __init__(self, bloc: Bloc, solver: Solver, meant_losses: Iterable[str] = ()) -> None:
         self.bloc = bloc
+        self.meant_losses = _known_measures(meant_losses, bloc)
         self._solver = solver
         self._reports: dict[tuple[Party, bool], Reports] = {}
 
@@ -65,7 +76,8 @@ class Prover:
     def improvements(self) -> list[Answer]:
         """Return whether anybody loses by doing better."""
         return self._ask(
-            self.unlinked_parties, lambda party: improvement_answers(self.reports(party))
+            self.unlinked_parties,
+            lambda party: improvement_answers(self.reports(party), self.meant_losses),
         )
 
     def reach(self) -> list[Answer]:
@@ -73,32 +85,29 @@ class Prover:
         return self._ask(self.unlinked_parties, self._reach_answers)
 
     def undirected(self) -> tuple[str, ...]:
-        """Return the measures of which the rules call neither more nor less better for the total."""
+        """Return the measures of which the rules call neither more nor less better for the total, or that are named."""
         measures = (
             figure.partition("@")[0]
             for figure, criterion, claims in self._claims()
             if criterion is None and claimed_direction(claims) is None  # None is the total
         )
-        return tuple(dict.fromkeys(measures))
+        return tuple(dict.fromkeys([*measures, *self.meant_losses]))
 
-    def withdrawn(self, answers: Iterable[Answer]) -> list[Answer]:
-        """Return the *answers* to drop because they test a direction that the covenant never stated.
+    def undecided_guesses(self, answers: Iterable[Answer]) -> list[Answer]:
+        """Return those *answers* that leave open a direction which the covenant never stated.
 
         Where a rule does not say whether more or less of a figure is better, that is guessed from sample values.
-        A guess must not spoil the verdict. So its answer is dropped if it is undecided, and also if it is refuted
-        while the rule names another figure as its result. The caller lists the figure as not examined.
+        Unless a loss is found, such a guess must not spoil the verdict, and the figure is listed as not examined.
         """
-        # Each is a figure, a criterion or None for the total, and the verdict that cannot stand there.
-        unfounded = set[tuple[str | None, str | None, Verdict]]()
-        for figure, criterion, claims in self._claims():
-            if any(claim.is_guessed for claim in claims):
-                unfounded.add((figure, criterion, Verdict.UNDECIDED))
-            if not is_refutable(claims):  # a rule names another figure as its result
-                unfounded.add((figure, criterion, Verdict.REFUTED))
+        guessed = {
+            (figure, criterion)
+            for figure, criterion, claims in self._claims()
+            if any(claim.is_guessed for claim in claims)
+        }
         return [
             answer
             for answer in answers
-            if (answer.figure, answer.subject, answer.verdict) in unfounded
+            if answer.verdict is Verdict.UNDECIDED and (answer.figure, answer.subject) in guessed
         ]
 
     def _claims(self) -> Iterator[tuple[str, str | None, list[Claim]]]:
@@ -153,6 +162,16 @@ class Prover:
                 units.setdefault(key, {}).update(dict.fromkeys(party.units))
         answers = [evolve(answer, units=tuple(units[key])) for key, answer in firsts.items()]
         return _without_outdone(answers)
+
+
+def _known_measures(names: Iterable[str], bloc: Bloc) -> tuple[str, ...]:
+    """Return *names*, which may also be one name alone; refuse any that is no measure of *bloc*."""
+    names = (names,) if isinstance(names, str) else tuple(names)
+    for name in names:
+        known = covenant_by_measure(bloc)
+        if name not in known:
+            raise SpecError(diagnostic(UNKNOWN_UNDIRECTED, name=name, names=", ".join(known)))
+    return names
 
 
 def _without_outdone(answers: list[Answer]) -> list[Answer]:

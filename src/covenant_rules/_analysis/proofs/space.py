@@ -19,13 +19,13 @@ from covenant_rules._analysis.proofs.solver import (
     Solver,
 )
 from covenant_rules._analysis.proofs.sums import replaced
+from covenant_rules._engine.formula.curves import ROUND_NUMBERS
 from covenant_rules._engine.formula.quantity import Quantity
 from covenant_rules._engine.formula.table import Table
 from covenant_rules._engine.formula.tree import Apply, Calculation, Constant, Node, Symbol, arrange
 
 HUNDREDTH = Fraction(1, 100)  # for the values to try of a figure that takes any decimals
 FINEST_GRAIN_TRIED = Fraction(1, 10**9)
-ROUND_NUMBERS = (0, 1, 10, 100, 1000)
 FAR = 1_000_000  # stands for an end that is open
 MOST_CANDIDATES = 60
 

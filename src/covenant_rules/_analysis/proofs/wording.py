@@ -38,6 +38,7 @@ def proof_text(
     verdict: Verdict,
     answers: Sequence[Answer],
     undirected: Sequence[str],
+    meant_losses: Sequence[str],
     supposed: Sequence[str],
 ) -> Text:
     """Return the verdict, what is refuted, undecided and proved, the totals, and how the covenant was understood."""
@@ -48,7 +49,8 @@ def proof_text(
     refuted = sum(answer.verdict is Verdict.REFUTED for answer in answers)
     repeated = refuted - sum(answer.verdict is Verdict.REFUTED for answer in shown)
 
-    paragraphs = [list(opening(verdict, undirected, bloc))]
+    undirected = [name for name in undirected if name not in meant_losses]
+    paragraphs = [list(opening(verdict, undirected, meant_losses, bloc))]
     paragraphs += [[answer_text(answer, bloc)] for answer in shown]
     if repeated:
         paragraphs.append([phrase("repeated", count=repeated)])
@@ -128,9 +130,10 @@ def answer_text(answer: Answer, bloc: Bloc) -> Text:
     if answer.verdict is Verdict.REFUTED and answer.witnesses:
         lines += _report_lines(answer.witnesses[0], covenant, changing=answer.figure)
         if guessing := _guessing_lines(answer, covenant):
-            # No rule states that this way is better, so the reader is told how to state it.
+            # No rule states that this way is better, so the loss may be meant.
+            measure = str(answer.figure).partition("@")[0]
             lines.append(phrase(f"guessed_{answer.better}", lines=", ".join(guessing)))
-            lines.append(phrase("state_result"))
+            lines.append(phrase("name_meant_loss", measure=measure))
     return Text.joined(f"\n{INDENT}", lines)
 
 

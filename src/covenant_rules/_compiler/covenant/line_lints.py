@@ -18,6 +18,7 @@ from covenant_rules._common.diagnostics import OWN_HELP
 from covenant_rules._common.language import Text, decimal_places, word
 from covenant_rules._compiler.covenant.band_tables import OTHERWISE, ranges_text
 from covenant_rules._engine.compiled.covenant import Covenant, Effect, Line, Source
+from covenant_rules._engine.formula.curves import find_dip
 from covenant_rules._engine.formula.direction import Direction, direction
 from covenant_rules._engine.formula.quantity import Quantity, Unit
 from covenant_rules._engine.formula.reading import Shape
@@ -32,7 +33,7 @@ from covenant_rules._engine.formula.tree import (
     rewrite,
     symbols,
 )
-from covenant_rules._engine.rules.registry import NOT_INSTALLED
+from covenant_rules._engine.rules.registry import CORE
 from covenant_rules._engine.rules.rule import Better
 
 if TYPE_CHECKING:
@@ -65,8 +66,6 @@ def check_lines(covenant: Covenant, problems: Problems) -> None:
     for criterion in covenant.criteria:
         refuse_reversed_lines(tuple(criterion.lines), problems)
     for line in covenant.lines:
-        if not _deducts_kept_points(line):
-            _check_direction(MAY_FAVOUR_WORSE_RESULT, line, line.rule.better, problems)
         for node in arrange([line.formula]):
             if type(node) is Apply and isinstance(node.data, Table):
                 _check_table(node.data, line, problems.places.items[line.id], problems)
@@ -75,20 +74,41 @@ def check_lines(covenant: Covenant, problems: Problems) -> None:
 def refuse_reversed_lines(lines: Sequence[Line], problems: Problems) -> None:
     """Refuse those *lines* of one criterion, or of a unit's slot, that give the better result fewer points."""
     for line in lines:
-        if _deducts_kept_points(line):
-            _check_direction(FAVOURS_WORSE_RESULT, line, line.rule.better, problems)
+        _check_stated_direction(line, problems)
         if line.rule.id == "core.if_any" and line.effect is Effect.AWARD:
             problems.add(DEDUCTION_AS_AWARD, _path_of_rule(line, problems), key=True, line=line.id)
     _check_steps_of_penalties(lines, problems)
 
 
-def _deducts_kept_points(line: Line) -> bool:
-    """Say whether a penalty or veto has a rule whose points fall with each fault, such as `core.declining`.
+def _check_stated_direction(line: Line, problems: Problems) -> None:
+    """Refuse a line that runs against its rule's `better` throughout, and warn of one that only dips.
 
-    A program's own rule is left out, since it may be right and only its `better` wrong.
+    A dip may be meant, as where a unit without cases gets the full points.
     """
-    is_falling = line.rule.better is Better.LOWER and line.rule.origin.version != NOT_INSTALLED
-    return is_falling and line.effect in (Effect.PENALTY, Effect.VETO)
+    better = line.rule.better
+    pair = _find_reversed_pair(line, better)
+    if better is None or pair is None:
+        return
+    is_core = line.rule.id.startswith(f"{CORE}.")
+    if is_core and better is Better.HIGHER:
+        # As a penalty, `core.proportional` may rightly deduct by a share of faults, and nobody can change its `better`.
+        _report_line(MAY_FAVOUR_WORSE_RESULT, pair, line, problems, word("calls.share_as_penalty"))
+    elif _ever_favours_better_result(line, better):
+        _report_line(MAY_FAVOUR_WORSE_RESULT, pair, line, problems)
+    else:
+        # The message's own help names the core rules that deduct.
+        own_help = None if is_core else word("calls.against_better")
+        _report_line(FAVOURS_WORSE_RESULT, pair, line, problems, own_help)
+
+
+def _ever_favours_better_result(line: Line, better: Better) -> bool:
+    """Say whether *line* is, somewhere, worth more to a unit whose first figure is *better*."""
+    formula, figure = _with_figure_as_variable(line.formula, next(iter(line.sources.values())))
+    if direction(formula, figure.name) is not Direction.UNKNOWN:  # it moves only the wrong way
+        return False
+    # A step the right way is a dip for whoever expects the wrong way.
+    wrong_way = -1 if _should_rise(line, better) else 1
+    return find_dip(formula, figure, wrong_way) is not None
 
 
 def _path_of_rule(line: Line, problems: Problems) -> PathKey:
@@ -96,14 +116,14 @@ def _path_of_rule(line: Line, problems: Problems) -> PathKey:
     return places.path_of_first_key(places.items[line.id], str(line.effect), "rule")
 
 
-def _check_direction(
-    code: str, line: Line, better: Better | None, problems: Problems, own_help: Text | None = None
+def _report_line(
+    code: str, pair: _Pair, line: Line, problems: Problems, own_help: Text | None = None
 ) -> None:
-    """Add *code* if *line* is worth less to a unit whose first figure is *better*."""
-    if pair := _find_reversed_pair(line, better):
-        at = _path_of_rule(line, problems)
-        first_evidence = next(iter(line.sources))
-        _report_pair(code, pair, at, line, first_evidence, problems, own_help)
+    """Add *code* at the rule of *line*, with a *pair* of samples of its first figure."""
+    first_evidence = next(iter(line.sources))
+    _report_pair(
+        code, pair, _path_of_rule(line, problems), line, first_evidence, problems, own_help
+    )
 
 
 def _check_steps_of_penalties(lines: Sequence[Line], problems: Problems) -> None:
@@ -120,7 +140,8 @@ def _check_steps_of_penalties(lines: Sequence[Line], problems: Problems) -> None
         if bonus is not None:
             own_help = word("calls.same_steps").filled(bonus.id)
             better = Better(str(bonus.bound["better"]))
-            _check_direction(FAVOURS_WORSE_RESULT, penalty, better, problems, own_help)
+            if pair := _find_reversed_pair(penalty, better):
+                _report_line(FAVOURS_WORSE_RESULT, pair, penalty, problems, own_help)
 
 
 def _count_same_steps(first: Line, second: Line) -> bool:
@@ -233,12 +254,29 @@ def _find_reversed_pair(line: Line, better: Better | None) -> _Pair | None:
     if better is None or source is None:
         return None
     formula, figure = _with_figure_as_variable(line.formula, source)
-    # A penalty or a veto should shrink as the result gets better.
-    should_rise = (better is Better.HIGHER) == (line.effect in (Effect.AWARD, Effect.BONUS))
+    should_rise = _should_rise(line, better)
     expected = Direction.RISING if should_rise else Direction.FALLING
-    if direction(formula, figure.name) in (Direction.STEADY, expected):  # proved, so no search
+    proved = direction(formula, figure.name)
+    if proved in (Direction.STEADY, expected):  # no search is needed
         return None
-    if source.quantity.low is None or source.quantity.high is None:  # no ends to sample between
+    if pair := _find_pair_at_ends(line, formula, figure, should_rise=should_rise):
+        return pair
+    # The wider search takes time, so it is kept for a formula that is proved never to go the right way.
+    if proved is -expected and (dip := find_dip(formula, figure, 1 if should_rise else -1)):
+        return _Sample(dip.low, dip.at_low), _Sample(dip.high, dip.at_high)
+    return None
+
+
+def _should_rise(line: Line, better: Better) -> bool:
+    """Say whether *line* should count more as its first figure rises; a penalty or veto shrinks as that gets better."""
+    return (better is Better.HIGHER) == (line.effect in (Effect.AWARD, Effect.BONUS))
+
+
+def _find_pair_at_ends(
+    line: Line, formula: Node, figure: Symbol, *, should_rise: bool
+) -> _Pair | None:
+    """Return two samples of *figure* between which the *formula* of *line* goes the wrong way, or None."""
+    if figure.quantity.low is None or figure.quantity.high is None:  # no ends to sample between
         return None
 
     # Search for an example, among samples that are thinned out evenly but include the last.
@@ -246,7 +284,7 @@ def _find_reversed_pair(line: Line, better: Better | None) -> _Pair | None:
     if line.rule.id in EXCESS_RULES:
         # Whole steps show only well beyond the target, and the end of the range may have 17 digits.
         limits += [2 * limit for limit in limits]
-    values = _sample_values(source.quantity, limits)
+    values = _sample_values(figure.quantity, limits)
     stride = math.ceil(len(values) / MAX_SAMPLES)
     values = [*values[::stride], values[-1]]
     # All other figures are tried at their lowest, and then at their highest.

@@ -5,7 +5,9 @@ from __future__ import annotations
 import sys
 from collections.abc import Iterator
 from pathlib import Path
-from typing import Literal
+from typing import Annotated, Literal
+
+from cyclopts import Parameter
 
 from covenant_rules._common.diagnostics import Diagnostic, Severity, diagnostic, in_file_order
 from covenant_rules._common.language import Language, without_control_characters
@@ -24,6 +26,7 @@ from covenant_rules._office.cli.screen import CLEAN, ERRORS, language_of, show, 
 def check_command(
     *paths: Path,
     prove: bool = False,
+    undirected: Annotated[tuple[str, ...], Parameter(negative="", show_default=False)] = (),
     lang: Lang = None,
     format: Literal["text", "json"] = "text",  # noqa: A002
 ) -> int:
@@ -37,6 +40,8 @@ def check_command(
         Folders or covenant.yaml files; a folder of folders is searched.
     prove
         Also prove that totals keep their limits, nobody loses by doing better, and each criterion can be met in full.
+    undirected
+        For --prove, a measure in which a loss is meant, such as a workload. Repeat it for several.
     format
         text for people, json for programs.
     """
@@ -59,7 +64,7 @@ def check_command(
     if prove:
         from covenant_rules._office.cli.prove import show_with_proofs  # noqa: PLC0415  (it imports a solver)
 
-        return show_with_proofs(covenant_files, diagnostics, registry, language, format)
+        return show_with_proofs(covenant_files, diagnostics, registry, undirected, language, format)
     if format == "json":
         from covenant_rules._explain.results.data import diagnostics_json  # noqa: PLC0415  (used here alone)
 

@@ -194,7 +194,12 @@ def _sector_lines(sector: LoadedSector, language: Language) -> list[str]:
 
 @plugins.command(name="check")
 def check_command(
-    name: str, *, commit: bool = False, as_json: Json = False, lang: Lang = None
+    name: str,
+    *,
+    commit: bool = False,
+    undirected: Annotated[tuple[str, ...], Parameter(negative="", show_default=False)] = (),
+    as_json: Json = False,
+    lang: Lang = None,
 ) -> int:
     """Run the conformance kit on a sector, without pytest.
 
@@ -204,6 +209,8 @@ def check_command(
     ----------
     commit
         First accept the definitions as they are: write their fingerprints beside the module.
+    undirected
+        A figure in which a loss is meant, as SECTOR.RULE.FIGURE. Repeat it for several.
     """
     try:
         from covenant_rules._testing import kit  # noqa: PLC0415  (an extra)
@@ -224,7 +231,7 @@ def check_command(
         if commit:
             corrected = kit.corrected_rules(subject(name))
             overwritten = kit.commit(subject(name))
-        report = kit.run_conformance_checks(name)
+        report = kit.run_conformance_checks(name, undirected=undirected)
     except ConformanceFailure as error:
         if isinstance(error.__cause__, CovenantError):  # its own diagnostics point at their places
             raise PluginError(error.__cause__.diagnostics) from error

@@ -20,6 +20,7 @@ def show_with_proofs(
     paths: Sequence[Path],
     problems: Sequence[Diagnostic],
     registry: Registry,
+    undirected: Sequence[str],
     language: Language,
     format: Literal["text", "json"],  # noqa: A002
 ) -> int:
@@ -27,7 +28,7 @@ def show_with_proofs(
 
     A proof is None for a covenant that does not load, and `refuted` if one of its claims is false.
     """
-    proofs = dict(_proofs(paths, registry))
+    proofs = dict(_proofs(paths, registry, undirected))
     if format == "json":
         documents = [_proof_data(path, proof) for path, proof in proofs.items()]
         diagnostics = [problem.to_dict() for problem in problems]
@@ -45,7 +46,9 @@ def show_with_proofs(
     return ERRORS if has_errors or is_refuted else CLEAN
 
 
-def _proofs(paths: Sequence[Path], registry: Registry) -> Iterator[tuple[Path, Proof | None]]:
+def _proofs(
+    paths: Sequence[Path], registry: Registry, undirected: Sequence[str]
+) -> Iterator[tuple[Path, Proof | None]]:
     """Yield the proof of each covenant; None for one that does not load, whose errors `check` has found."""
     for path in track_progress(paths, "covenants"):
         try:
@@ -53,7 +56,7 @@ def _proofs(paths: Sequence[Path], registry: Registry) -> Iterator[tuple[Path, P
         except SpecError:
             yield path, None
         else:
-            yield path, prove(bloc)
+            yield path, prove(bloc, undirected=undirected)
 
 
 def _proof_data(path: Path, proof: Proof | None) -> dict[str, object]:

@@ -16,7 +16,7 @@ from operator import add
 
 from hypothesis import strategies as st
 
-from covenant_rules._analysis.proofs.claims import SIGNS, claimed_direction, is_refutable
+from covenant_rules._analysis.proofs.claims import SIGNS, claimed_direction
 from covenant_rules._analysis.proofs.improvements import claims_by_figure
 from covenant_rules._analysis.proofs.space import step_to_try
 from covenant_rules._api.score import score
@@ -135,8 +135,7 @@ def losses_between(lower: Trial, higher: Trial, name: str) -> Faults:
     reporter = lower.reporter
     claims_by_criterion = claims_by_figure(reporter.reports).get(name, {})  # None is the total
     for criterion, claims in claims_by_criterion.items():
-        # Where the figure may be a baseline or a workload, a loss is no flaw.
-        better = claimed_direction(claims) if is_refutable(claims) else None
+        better = claimed_direction(claims)
         with_lower = _points_of(lower, criterion)
         with_higher = _points_of(higher, criterion)
         # Nothing can be judged without a clear direction, or while the points are still a range.

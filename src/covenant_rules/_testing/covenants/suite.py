@@ -7,7 +7,7 @@ Each *answer* of the prover is proved, refuted or undecided, and without the opt
 from __future__ import annotations
 
 import warnings
-from collections.abc import Callable, Mapping, Sequence
+from collections.abc import Callable, Iterable, Mapping, Sequence
 from functools import cache, cached_property, partial
 from os import PathLike
 
@@ -53,6 +53,7 @@ def invariants(
     covenant: Bloc | model.Covenant | Mapping[str, object] | str | PathLike[str],
     *,
     total: tuple[Exact | float | None, Exact | float | None] = (None, None),
+    undirected: Iterable[str] = (),
     examples: int = 50,
     registry: Registry | None = None,
 ) -> Callable[..., None]:
@@ -66,6 +67,7 @@ def invariants(
     Args:
         covenant: a loaded bloc, or anything that `load` takes. Each distinct registration is examined.
         total: the least and the greatest total that you mean to be possible.
+        undirected: the ids of measures in which a loss is meant, such as a workload. No direction is asked of them.
         examples: how many reports are drawn for each invariant.
         registry: the rules that it may name; as in `load`.
 
@@ -78,7 +80,7 @@ def invariants(
     # Loaded inside the test, so that a wrong covenant fails it and does not stop pytest's collection.
     @cache
     def suite() -> _Suite:
-        return _Suite(load_as_bloc(covenant, registry), allowed, examples)
+        return _Suite(load_as_bloc(covenant, registry), allowed, undirected, examples)
 
     @pytest.mark.parametrize("invariant", INVARIANTS)
     def test(invariant: str) -> None:
@@ -91,7 +93,9 @@ def invariants(
 class _Suite:
     """The invariants of one bloc, each a method; they share what the prover has found."""
 
-    def __init__(self, bloc: Bloc, allowed: Interval, examples: int) -> None:
+    def __init__(
+        self, bloc: Bloc, allowed: Interval, undirected: Iterable[str], examples: int
+    ) -> None:
         self.allowed = allowed
         self.examples = examples
         try:
@@ -99,7 +103,7 @@ class _Suite:
         except ImportError:
             solver = Solver(None)
         self.has_solver = solver.is_installed
-        self.prover = Prover(bloc, solver)
+        self.prover = Prover(bloc, solver, undirected)
 
     @cached_property
     def reporters(self) -> list[Reporter]:
@@ -140,11 +144,7 @@ class _Suite:
         answers = self.prover.improvements()
         # Without their links, units report the figures of other years themselves, so that those are varied too.
         reporters = reporters_of(self.prover, self.prover.unlinked_parties)
-        # Where a direction was only guessed from samples, an undecided answer gives no warning, and a loss in what
-        # may be a baseline or a workload fails nothing.
-        unfounded = self.prover.withdrawn(answers)
-        binding = [answer for answer in answers if answer not in unfounded]
-        self._fail_if_refuted(binding, reporters)
+        self._fail_if_refuted(answers, reporters)
         # Every figure that stays undecided is tried, also where its direction was guessed.
         undecided = [answer for answer in answers if answer.verdict is Verdict.UNDECIDED]
         if undecided:
@@ -152,7 +152,9 @@ class _Suite:
         elif not self.has_solver:
             # Simple formulas are decided without a solver. But the user is told that reports were tried, so they are.
             self._try_better_figures(answers, reporters)
-        self._warn(binding)
+        # Where a direction was only guessed from samples, an undecided answer gives no warning.
+        guesses = self.prover.undecided_guesses(answers)
+        self._warn([answer for answer in answers if answer not in guesses])
         self._warn_of_unordered_tables()
 
     def _try_better_figures(self, answers: Sequence[Answer], reporters: list[Reporter]) -> None:
