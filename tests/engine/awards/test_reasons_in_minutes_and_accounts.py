@@ -267,7 +267,7 @@ def test_an_account_says_that_a_tie_is_open():
 def test_a_wrong_request_for_a_paper_is_refused(arguments, paper, error):
     conclusions = concluded(UNITS, "awards:\n" + award("Flag", "{rank: 1}"))
 
-    with pytest.raises(error, match="paper|unknown unit `z`"):
+    with pytest.raises(error, match=r"paper|unknown unit `z`"):
         conclusions.why(*arguments, paper=paper)
 
 
