@@ -64,7 +64,9 @@ def draw_year(seed):
     part, agreed = dice.of("1", "1.1"), dice.randint(-4, 8)
     criterion_limits = covenant["contents"][0]["criteria"][0].get("limits", {})
     if criterion_limits.keys() & {"floor", "ceiling"}:
-        part = "1.1"  # a known fault: a content's number can lose a reported bonus or penalty behind these
+        # Under a content's number, a reported bonus or penalty counts in full, and no blank is taken to bring its
+        # criterion to a limit. The least bonus and penalty would do just that, so they are not the rule there.
+        part = "1.1"
     decision = {f"agreed:{part}": agreed}
     figures = explaining_figures(covenant, known, part, agreed)
     return covenant, rows_of(known | decision), scored(covenant, figures | decision)

@@ -29,6 +29,11 @@ class Quarter(NamedTuple):
     kind: str
 
 
+def without_confirmation(quarter):
+    is_confirmed = quarter.kind == "agreed" and quarter.cases == AGREED
+    return quarter._replace(kind="scored") if is_confirmed else quarter
+
+
 def draw_quarters(tape):
     return {
         name: Quarter(1 + tape.below(3), 1 + tape.below(10), tape.of(("scored", "agreed", "exempt", "leave")))
@@ -39,8 +44,13 @@ def draw_quarters(tape):
 @seeded(never_few(200))
 @given(shrinking(draw_quarters))
 def test_a_span_is_the_weighted_mean_of_the_periods_worked(quarters):
-    """A criterion adds nothing while its content is agreed or exempt; if that is always so, it shows its own."""
+    """A criterion adds nothing while its content is agreed or exempt; if that is always so, it shows its own.
+
+    Agreed points that only confirm the cases leave the quarter a scored one.
+    """
     bloc = load(quarters)
+    if any(quarter.kind in ("scored", "exempt") for quarter in quarters.values()):
+        quarters = {name: without_confirmation(quarter) for name, quarter in quarters.items()}
     for span, names in SPANS.items():
         result = cr.score(bloc, period=span)["a"]
         card = result.card

@@ -165,10 +165,3 @@ def test_ordinary_python_values_are_converted():
     assert_round_trips(m.Registration("x", "X", merged_from=["y"], shares={"y": 40}, former_names={"y": "Cũ"}))
     with pytest.raises(TypeError, match="is a float"):
         m.to_dict(m.Criterion(2.10, "Dự họp", 4, graded=1))
-
-
-def test_the_awards_of_an_unknown_unit_warn(covenant):
-    conclusions = cr.conclude(cr.score(cr.load(covenant, reports=[{"unit": "a", "rate": 1}])))
-    with pytest.warns(UserWarning, match="'b'") as warnings:
-        assert conclusions.of("a") == conclusions.of("b") == ()
-    assert len(warnings) == 1

@@ -161,8 +161,10 @@ def _mean_with_additions(children: Sequence[Child], averaging: Averaging) -> Par
     averaged = [
         _as_averaged(child, averaging) for child in children if child.id not in averaging.in_full
     ]
-    parts = _each(partial(_mean_of_children, averaged), *(child.parts for child in averaged))
     additions = [child.parts for child in children if child.id in averaging.in_full]
+    if not averaged:  # as where such a content is worked out alone
+        return summed(additions)
+    parts = _each(partial(_mean_of_children, averaged), *(child.parts for child in averaged))
     return summed([parts, *additions]) if additions else parts
 
 

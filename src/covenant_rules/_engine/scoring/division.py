@@ -26,7 +26,7 @@ from covenant_rules._engine.compiled.switches import (
     switch_symbol,
 )
 from covenant_rules._engine.formula import tree
-from covenant_rules._engine.formula.interval import Interval
+from covenant_rules._engine.formula.interval import Interval, hull
 from covenant_rules._engine.formula.open_ranges import OpenRanges
 from covenant_rules._engine.formula.quantity import STATED_POINTS
 from covenant_rules._engine.formula.tree import Apply, Calculation, Constant, Node, Op, Symbol
@@ -135,7 +135,9 @@ class Division:
         # Points above the floor show that it took nothing off a reported penalty. So it is with the ceiling.
         earned = assume_within(before_limits)
         if is_at_limit := self._is_at_limit(explained):
-            limited = assume_within(Ranges(award, bonus, penalty, without_bonus))
+            # An award of 0 and a bonus of 1 reach a floor of 1 without any penalty, although the floor lifts the award.
+            awards = hull([award, open_award]) if self._limits_sides else award
+            limited = assume_within(Ranges(awards, bonus, penalty, without_bonus))
             earned = Amounts(*map(partial(tree.when, is_at_limit), limited, earned))
         if self._limits_sides:
             earned = earned._replace(
