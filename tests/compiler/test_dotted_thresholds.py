@@ -26,6 +26,7 @@ def outcome(rule, settings, evidence, figure=900, measure=REVENUE):
         ("1.200", 10, ["E531"]),
         ("1.200 triệu đồng", 10, ["E531"]),
         ("1200", 0, []),
+        ("1.125", 10, ["W164"]),  # a covenant is written with decimal points
         ("1.2000", 10, []),
         ("0.200", 10, []),
         (1.125, 10, []),
@@ -67,7 +68,7 @@ def with_registered_target(measure):
 
 AREA = cr.Measure("Rừng trồng (ha)", "number", low=0, high=12_000, decimals=3)
 GROWTH = cr.Measure("Tăng trưởng", "percent", low=0, high=10_000, decimals=3)
-TARGETS = [(AREA, "1.200", ["E531"]), (AREA, "1.2000", []), (AREA, "192.583", []), (GROWTH, "7.125", [])]
+TARGETS = [(AREA, "1.200", ["E531"]), (AREA, "1.125", ["E531"]), (AREA, "1.2000", []), (AREA, "192.583", []), (GROWTH, "7.125", [])]
 
 
 @pytest.mark.parametrize(("measure", "target", "codes"), TARGETS)

@@ -90,7 +90,7 @@ def test_what_cannot_fit_is_refused_at_the_target(route, figure, target, code):
         ({"per": "1%"}, "rate", 80, 84, 104),
         ({"per": "1%", "counted": "relative"}, "rate", 80, 84, 105),
         ({"per": "10 triệu"}, "millions", 4000, 4080, 108),
-        ({"per": "1.1250"}, "whole", 200, 209, 108),
+        ({"per": "1.125"}, "whole", 200, 209, 108),
     ],
 )
 def test_a_step_counts_in_its_own_unit(route, rule, figure, target, result, expected):

@@ -13,7 +13,8 @@ READY_MEASURES = {name for names in READY.values() for name in names}
 class Reporter:
     """Draws one year's reports after another for the covenant of a `Writer`."""
 
-    def __init__(self, writer):
+    def __init__(self, writer, wholes=None):
+        self.wholes = wholes or {}
         self.dice, self.covenant = writer.dice, writer.covenant
         self.units = writer.registrations["units"]
         self.sheets = {unit["unit"]: writer.sheet_of(unit) for unit in self.units}
@@ -108,7 +109,7 @@ class Reporter:
         cells, tasks, late = [], [], {}
         for unit in self.units:
             own = unit["unit"]
-            cells += within_wholes(list(self.figures(unit, gap_share)))
+            cells += within_wholes(list(self.figures(unit, gap_share)), self.wholes)
             cells += [(own, *decision) for decision in self.decisions(self.sheets[own])]
             late |= {(own, name + suffix): str(self.value(name)) for name in self.asked for suffix in self.suffixes}
             if "tasks" in self.covenant:
@@ -122,10 +123,10 @@ class Reporter:
         return Reports(without_collisions(rows, self.sheets, self.units), tasks, late)
 
 
-def within_wholes(cells):
-    """Return *cells* such that no part of a ready indicator exceeds its whole: the two change places."""
+def within_wholes(cells, wholes_of_ratios):
+    """Return *cells* such that no part exceeds its whole: the two change places."""
     values = {(unit, name): value for unit, name, value in cells}
-    wholes = dict(READY.values())
+    wholes = dict(READY.values()) | wholes_of_ratios
     for unit, key, _ in cells:
         name = key.partition("@")[0]
         if name not in wholes:

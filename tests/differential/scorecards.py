@@ -299,7 +299,8 @@ class Scorecard:
         return self.limited(together, content)
 
     def best(self, parts, node):
-        return best_under(self.caps(node), [part for part, _ in parts])
+        none_at_all = {key: cap for key, cap in self.caps(self.sheet).items() if key in EFFECTS and cap == 0}
+        return best_under(self.caps(node) | none_at_all, [part for part, _ in parts])
 
     def standards_in_the_whole(self, content):
         """Return the standard points that remain of a content, and those that the other contents make up for."""

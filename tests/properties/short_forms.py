@@ -5,7 +5,7 @@ from tests.properties.longhand import copy_of
 from tests.support.years import registry
 
 from covenant_rules._engine.compiled.switches import id_at_period
-from covenant_rules._testing.years.covenant import nodes_of, standard_points
+from covenant_rules._testing.years.covenant import keep_best_parts_decidable, nodes_of, standard_points
 from covenant_rules._testing.years.drawing import REASON, Drawing
 from covenant_rules._testing.years.strategy import draw_year
 from covenant_rules._testing.years.withholding import withhold
@@ -23,6 +23,7 @@ def draw_short_year(tape):
         add_copy(drawing, year)
     if tape.one_in(3):
         empty_a_content(drawing, year)
+    keep_best_parts_decidable(year.covenant)
     if year.awards:
         name_conditions(drawing, year)
         if "classes" in year.awards:

@@ -94,7 +94,7 @@ def shipped_covenant(folder):
 def drawn_year(seed):
     """Return the first year of a seed that is accepted, or None; `test_independent_scorer.py` judges refusals."""
     writer = Writer(seed)
-    reporter = Reporter(writer)
+    reporter = Reporter(writer, wholes={"c": "e", "c2": "e2"})  # most ratios are of these
     for _ in range(YEARS):
         if year := _accepted_year(writer, reporter.draw()):
             return year

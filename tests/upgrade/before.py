@@ -20,9 +20,12 @@ from tests.upgrade.ready_years import ready_years
 import covenant_rules as cr
 
 try:
-    from covenant_rules.cli import run
-except ImportError:  # the first release
-    from covenant_rules.cli.app import run
+    from covenant_rules._office.cli import run
+except ImportError:
+    try:
+        from covenant_rules.cli import run
+    except ImportError:  # the first release
+        from covenant_rules.cli.app import run
 
 
 def store(case):

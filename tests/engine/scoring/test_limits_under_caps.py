@@ -126,6 +126,11 @@ def test_the_best_is_chosen_after_the_caps_of_its_level(limits, y, total):
     assert "best after the caps" in " ".join(result.ledger.text("en").split())
 
 
+@pytest.mark.parametrize(("limits", "y", "total"), [({"bonus": 0}, (7, 4, 0), 10), ({"penalty": 0}, (12, 0, 5), 12)])
+def test_the_best_is_chosen_without_what_the_total_caps_at_zero(limits, y, total):
+    assert result_of(covenant_of([best()], **limits), (10, 0, 0), y).total == total
+
+
 def forest(not_applicable):
     return cr.Content("2", "Forest", 10, [cr.Criterion("z", "Z", 10, rule="core.full")], not_applicable=not_applicable)
 

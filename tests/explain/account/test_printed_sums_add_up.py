@@ -173,8 +173,9 @@ def test_caps_and_scaling_of_the_demos_add_up(folder, pytestconfig):
 
 
 @pytest.mark.bulk
-@pytest.mark.parametrize("figure", [8, None])
-def test_a_period_in_which_the_content_is_stated_does_not_count_for_its_criteria(figure):
+@pytest.mark.parametrize(("figure", "shown"), [(8, ["7.00", "7.00"]), (None, ["3.00", "4.00", "7.00"])])
+def test_a_period_in_which_the_content_is_stated_counts_for_criteria_that_it_confirms(figure, shown):
+    """With the figure the criterion has (8 + 6) / 2. Without it, it has 6 / 2, and the stated points add 8 / 2."""
     criterion = {"id": "1.1", "title": "Work", "points": 10, "graded": 1}
     covenant = {
         "covenant": "k", "edition": "1", "title": "K", "when_missing": "pending",
@@ -187,4 +188,4 @@ def test_a_period_in_which_the_content_is_stated_does_not_count_for_its_criteria
     standings = cr.score(cr.load(covenant, reports=[row]))
     assert_everything_adds_up(standings)
     rows = reading.worksheets(cr.render(standings, "xlsx", language="en"))["Content 1"]
-    assert [row[3] for row in rows[1:]] == ["3.00", "4.00", "7.00"]  # 6 / 2 and 8 / 2
+    assert [row[3] for row in rows[1:]] == shown

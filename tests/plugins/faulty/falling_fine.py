@@ -10,10 +10,10 @@ Count = Annotated[Number, Quantity("count", low=0, high=1000)]
 
 
 @sector.rule(vi="Chất lượng", en="Quality", better="higher")
-def quality(share: Percent, complaints: Count, /, *, points: Points) -> Points:
+def share(actual: Percent, complaints: Count, /, *, points: Points) -> Points:
     """Points in proportion to the share, less a fine for complaints."""
     fine = 0.5 * complaints if complaints < 10 else 2
-    return max(points * share / 100 - fine, 0)
+    return max(points * actual / 100 - fine, 0)
 
 
 @hookimpl

@@ -35,15 +35,20 @@ def check_best_parts(covenant: Covenant, problems: Problems) -> None:
 
 
 def _limited_effects(covenant: Covenant, content: Content) -> list[Effect]:
-    """Return which of bonus and penalty in *content* the total may count for less than other points."""
+    """Return which of bonus and penalty in *content* the total may count for less than other points.
+
+    Under a cap of 0 they count for nothing whatever the other contents have, so the best can be chosen without them.
+    """
     limits = covenant.limits
     has_net = limits.net_low is not None or limits.net_high is not None
     others = [other for other in covenant.contents if other is not content]
     is_rescaled = covenant.combine is Combine.SUM and any(map(_may_rescale_total, others))
-    if has_net or is_rescaled:
-        return [Effect.BONUS, Effect.PENALTY]
     caps = {Effect.BONUS: limits.bonus, Effect.PENALTY: limits.penalty}
-    return [effect for effect, cap in caps.items() if cap is not None]
+    return [
+        effect
+        for effect, cap in caps.items()
+        if cap != 0 and (cap is not None or has_net or is_rescaled)
+    ]
 
 
 def _may_rescale_total(content: Content) -> bool:

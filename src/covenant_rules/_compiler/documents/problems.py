@@ -334,8 +334,15 @@ class Problems:
         figure: Quantity = ANY,
         key: bool = False,
     ) -> None:
-        """Report *text*, which was read as *number*, if it may also mean thousands; it is compared with *figure*."""
-        problem = thousands_problem(text, number, quantity, figure)
+        """Report *text*, which was read as *number*, if it may also mean thousands; it is compared with *figure*.
+
+        What a unit registers is refused as a reported figure is. A covenant is written with decimal points, so its
+        `2.125` keeps that reading. But no decimal needs the last digit of `1.200`.
+        """
+        is_registered = path[:1] == ("units",)
+        has_needless_zero = (number * 100).denominator == 1
+        may_refuse = is_registered or has_needless_zero
+        problem = thousands_problem(text, number, quantity, figure if may_refuse else ANY)
         if problem is not None:
             self.diagnostics.append(evolve(problem, span=self.places.of(path, key=key)))
 

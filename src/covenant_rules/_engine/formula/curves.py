@@ -29,8 +29,8 @@ ROUND_NUMBERS = (0, 1, 10, 100, 1000)
 SMALL_NUMBERS = (0, 1, 2, 3)
 MOST_REFINEMENTS = 6
 LONGEST_LEAP = 10  # times its own size, from one value that was tried to the next
-# For each background, the chance that a symbol is small in it.
-CHANCES_OF_SMALL = (1, 0.75, 0.5, 0) * 10
+# For each background, the chance in per cent that a symbol is small in it.
+CHANCES_OF_SMALL = (100, 75, 50, 0) * 10
 
 Values = Mapping[str, Fraction]
 
@@ -80,7 +80,7 @@ def _backgrounds(formula: Node, figure: Symbol) -> Iterator[Values]:
     tried = set()
     for chance in CHANCES_OF_SMALL:
         values = tuple(
-            random.choice(small_values if random.random() < chance else notable_values)
+            random.choice(small_values if 100 * random.random() < chance else notable_values)
             for small_values, notable_values in zip(small, notable, strict=True)
         )
         if values not in tried:

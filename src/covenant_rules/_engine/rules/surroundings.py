@@ -10,6 +10,7 @@ import builtins
 import dis
 import operator
 import re
+import sys
 from collections import defaultdict, deque
 from collections.abc import Callable, Iterator, Mapping, Sequence
 from contextlib import suppress
@@ -17,7 +18,6 @@ from datetime import date, timedelta
 from enum import Enum, EnumType
 from functools import partial
 from itertools import chain
-from logging import Logger, LoggerAdapter
 from numbers import Number
 from types import (
     CellType,
@@ -125,7 +125,8 @@ def _is_fixed(value: object) -> bool:
 
 def _is_tool(value: object) -> bool:
     """Say whether *value* only computes or logs, as `math`, `clamp` and a logger do."""
-    if isinstance(value, Logger | LoggerAdapter):
+    logging = sys.modules.get("logging")  # slow to import, and without it there is no logger
+    if logging is not None and isinstance(value, logging.Logger | logging.LoggerAdapter):
         return True
     if isinstance(value, FunctionType):
         value = as_declared(value)

@@ -145,14 +145,25 @@ def summed(parts: Iterable[Parts]) -> Parts:
     return _each(tree.add, *parts)
 
 
-def combined(children: Sequence[Child], parent: Content | Covenant) -> Parts:
-    """Return the sum, weighted mean or best of the criteria of a content, or of the contents of a covenant."""
+def combined(
+    children: Sequence[Child], parent: Content | Covenant, above: Limits = NO_LIMITS
+) -> Parts:
+    """Return the sum, weighted mean or best of the criteria of a content, or of the contents of a covenant.
+
+    *above* has the limits of the covenant around a content.
+    """
     if parent.combine is Combine.SUM:
         return summed(child.parts for child in children)
     if parent.combine is Combine.MEAN:
         return _mean_with_additions(children, averaging_of(parent))
-    # Old records chose the best before the caps.
-    limits = NO_LIMITS if undone("doing-better-never-costs") else parent.limits.on_amounts
+    if undone("doing-better-never-costs"):  # old records chose the best before the caps
+        return _best_child(children, NO_LIMITS)
+    limits = parent.limits.on_amounts
+    # A cap of 0 on the total is one on each content. Any other would depend on what the other contents take of it.
+    if above.bonus == 0:
+        limits = evolve(limits, bonus=above.bonus)
+    if above.penalty == 0:
+        limits = evolve(limits, penalty=above.penalty)
     return _best_child(children, limits)
 
 

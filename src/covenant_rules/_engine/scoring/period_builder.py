@@ -94,7 +94,7 @@ class PeriodBuilder(LineBuilder):
         """Build the formulas of the whole covenant: its contents combined, rescaled for exemptions, and capped."""
         children = []
         for content in covenant.contents:
-            child = Child.of(content, self.content(content, covenant.combine))
+            child = Child.of(content, self.content(content, covenant))
             children.append(
                 leaving_if_emptied(child, content, self.nodes, self.stated, self.period)
             )
@@ -133,14 +133,14 @@ class PeriodBuilder(LineBuilder):
                 removals.append(evolve(removal, is_exempt=tree.when(is_stated, ZERO, is_removed)))
         return scaling((child.standard for child in children), removals)
 
-    def content(self, content: Content, above: Combine) -> Parts:
+    def content(self, content: Content, covenant: Covenant) -> Parts:
         """Return the formulas of one content: its criteria combined, rescaled for exemptions, capped and rounded."""
         children = [
             Child.of(criterion, self.criterion(criterion)) for criterion in content.criteria
         ]
         key = ("node", content.id)
         self._add_step(key, "parts", tree.add(*(child.parts.points for child in children)))
-        parts = combined(children, content)
+        parts = combined(children, content, covenant.limits)
         self._add_step(key, "combine", parts.points)
         if content.combine is Combine.SUM:  # a mean or the best needs no rescaling
             removals = [
@@ -155,7 +155,8 @@ class PeriodBuilder(LineBuilder):
             self.scalings[content.id] = scaling((child.standard for child in children), removals)
             parts = with_award_scaled(parts, self.scalings[content.id])
             self._add_step(key, "rescale", parts.points)
-        floor = floor_of(content, self.nodes, above)  # a formula, like the caps of a scenario
+        # The floor is a formula, like the caps of a scenario.
+        floor = floor_of(content, self.nodes, covenant.combine)
         parts = self._apply_caps(key, parts, evolve(content.limits, floor=floor))  # type: ignore[arg-type]
         parts = self._rounded(content, parts)
         return self._finish(content, parts, in_force=ONE)
@@ -330,7 +331,7 @@ def earned_amounts(
         builder.divided = divisible_nodes(covenant)
         builder.without_bonus = without_bonus
         if isinstance(applying, Content):
-            return builder.content(applying, covenant.combine)
+            return builder.content(applying, covenant)
         return builder.build_criterion(applying)
 
     parts = build(without_bonus=False)

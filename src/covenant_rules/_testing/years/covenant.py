@@ -56,7 +56,7 @@ def draw_covenant(drawing: Drawing, largest: int) -> Document:
         "contents": contents,
         **_draw_limits(drawing),
     }
-    _keep_best_parts_decidable(covenant)
+    keep_best_parts_decidable(covenant)
     if drawing.uses("tasks", once_in=6):
         _add_task_list(drawing, covenant)
     if tape.one_in(4):
@@ -85,7 +85,7 @@ def draw_covenant(drawing: Drawing, largest: int) -> Document:
     return covenant
 
 
-def _keep_best_parts_decidable(covenant: Document) -> None:
+def keep_best_parts_decidable(covenant: Document) -> None:
     """Take the caps and rescalings of the total away from above a content that takes its best criterion (E352)."""
     contents = covenant["contents"]
     if not any(each["combine"] == "best_of" and len(each["criteria"]) > 1 for each in contents):
