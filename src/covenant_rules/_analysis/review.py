@@ -30,7 +30,11 @@ from covenant_rules._engine.compiled.switches import Role, split_variable_name
 from covenant_rules._engine.formula.interval import Interval, maximum
 from covenant_rules._engine.formula.tree import symbols
 from covenant_rules._engine.scoring.cards import score_units
-from covenant_rules._engine.scoring.report_checks import choose_stage, matching_stage
+from covenant_rules._engine.scoring.report_checks import (
+    choose_stage,
+    matching_stage,
+    withheld_units,
+)
 from covenant_rules._engine.scoring.scorecard import Scorecard, Status
 
 TOTAL, CONTENT, CRITERION, LINE = "total", "content", "criterion", "line"
@@ -97,7 +101,7 @@ class UnitReview:
     """One unit in every view.
 
     Attributes:
-        statuses: how far its result stands; None where it has no report.
+        statuses: how far its result stands; None where it has no report, or its points are withheld.
         rows: the total as the covenant rounds it, then contents, criteria and lines.
         steps: what changed in its reports from each view to the next.
     """
@@ -162,6 +166,12 @@ class View:
     name: str
     bloc: Bloc
     stage: str
+
+    def accepted_reports(self) -> Mapping[str, Report]:
+        """Return the reports by unit, without those whose points a refusal withholds."""
+        withheld = withheld_units(self.bloc, self.stage)
+        reports = self.bloc.at(self.stage)
+        return {unit: report for unit, report in reports.items() if unit not in withheld}
 
 
 @frozen
@@ -244,7 +254,7 @@ def review_against_earlier(bloc: Bloc, earlier: Bloc, stage: str | None = None) 
 def _compare(views: Sequence[View], *, totals_only: bool = False) -> Review:
     """Score every view, and return the review of all units."""
     cards_by_view = [score_units(view.bloc, view.stage) for view in views]
-    reports_by_view = [view.bloc.at(view.stage) for view in views]
+    reports_by_view = [view.accepted_reports() for view in views]
     units = tuple(
         _unit_review(
             registration,

@@ -31,7 +31,7 @@ from covenant_rules._common.diagnostics import (
 )
 from covenant_rules._common.language import exact_text
 from covenant_rules._common.names import UnitKey, unit_id
-from covenant_rules._engine.compiled.bloc import Bloc, unknown_unit_error
+from covenant_rules._engine.compiled.bloc import Bloc, require_accepted, unknown_unit_error
 from covenant_rules._engine.compiled.covenant import Covenant
 from covenant_rules._engine.formula.interval import Interval
 from covenant_rules._engine.formula.table import Band
@@ -232,6 +232,7 @@ def what_if(
     if errors:
         raise SpecError(errors)
     stage = choose_stage(bloc, stage)
+    require_accepted(bloc, stage)
     # Every unit has a result in every scenario, so a larger bloc is allowed fewer scenarios.
     limit = min(MAX_SCENARIOS, MOST_RESULTS // max(1, len(bloc.registrations)))
     picks = _picks(assumptions, draws, limit)

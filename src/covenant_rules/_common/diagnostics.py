@@ -10,7 +10,7 @@ from contextlib import contextmanager, suppress
 from enum import StrEnum
 from fractions import Fraction
 from pathlib import PurePath
-from typing import Any, Self
+from typing import Any, NamedTuple, Self
 
 from attrs import field, frozen
 
@@ -40,6 +40,7 @@ __all__ = [
     "OWN_HELP",
     "CovenantError",
     "Diagnostic",
+    "Entry",
     "FileError",
     "Findings",
     "FormulaError",
@@ -149,6 +150,14 @@ def column_letters(column: int) -> str:
     return letters
 
 
+class Entry(NamedTuple):
+    """What a unit reports at a stage under one *key*, such as `points:1.2`; without a key, its whole report."""
+
+    unit: str
+    stage: str
+    key: str = ""
+
+
 @frozen
 class Diagnostic:
     """An error or warning, with its location and a fix.
@@ -172,6 +181,10 @@ class Diagnostic:
     values: Mapping[str, Text] = field(factory=dict, hash=False)
     related: tuple[Span, ...] = ()
     suggestion: str | None = None
+    # What a refusal of reports doubts; see `refusals.py`.
+    _entries: frozenset[Entry] = field(
+        default=frozenset(), eq=False, kw_only=True, alias="_entries"
+    )
 
     def __repr__(self) -> str:
         """Return the code and the place."""

@@ -27,6 +27,7 @@ from covenant_rules._common.diagnostics import (
     FileError,
     ReportError,
     diagnostic,
+    is_refusal,
 )
 from covenant_rules._common.disk import mode_of, set_mode
 from covenant_rules._common.language import Language, word
@@ -458,7 +459,10 @@ def _refusals_in_trial(request: Request, source: Source, row_numbers: set[int]) 
 
 
 def _score_stages(request: Request, table: Table, watch: Watch, folder: Path | None) -> Outcome:
-    """Score *table*. As in a folder, a wrong cell refuses its unit even if a later stage corrects it."""
+    """Score *table*. As in a folder, an invalid cell refuses its unit even if a later stage corrects it.
+
+    A refusal of an earlier stage does not: if its cause is still there, it is found again at the last one.
+    """
     if not table.corrected:
         return _score_columns(request, table, watch, folder)
     bad: list[BadCell] = []
@@ -466,9 +470,12 @@ def _score_stages(request: Request, table: Table, watch: Watch, folder: Path | N
     for number, rows in enumerate(table.corrected):
         at_stage = evolve(table, rows=rows, corrected=table.corrected[:number])
         earlier = _score_columns(request, at_stage, as_progress_callback(None), None)
-        bad += earlier.bad
-        has_no_status = earlier.rows.select(pl.col(STATUS).is_null()).collect().to_series()
-        for row in rows[ROW].gather(has_no_status.arg_true()):
+        invalid = [cell for cell in earlier.bad if not is_refusal(cell.found)]
+        bad += invalid
+        # A unit's `ROW` is its first, but an invalid cell may stand in any of its rows.
+        row_columns = pl.selectors.starts_with(ROW)
+        has_invalid_cell = pl.any_horizontal(row_columns.is_in([cell.at for cell in invalid]))
+        for row in rows.filter(has_invalid_cell)[ROW]:
             refused.setdefault(row, ())
     outcome = _score_columns(request, evolve(table, bad=refused), watch, folder)
     # A wrong cell that stays in force was found at each stage.

@@ -20,6 +20,7 @@ from attrs import evolve
 from covenant_rules._common.diagnostics import Diagnostic, NumberError, Severity, diagnostic
 from covenant_rules._common.language import Text
 from covenant_rules._common.names import clean_name, name_key
+from covenant_rules._common.refusals import without_other_stages
 from covenant_rules._common.stages import corrected_stages, find_stage, stage_key
 from covenant_rules._compiler.documents.in_memory import Given
 from covenant_rules._compiler.target_check import missing_percent_sign_warning
@@ -146,10 +147,10 @@ def _read_and_check(request: Request, source: Path | Given) -> _CheckedTable:
     bloc = attach_reports(
         without_reports, reported, problems, are_units_new=not request.bloc.registrations
     )
-    # Only an error at a stage that counts costs a unit its score.
+    # Only an error at a stage that counts costs a unit its score, and no refusal that a correction has ended.
     errors = [
         (cell, error)
-        for cell, error in cells_at_fault(problems, cells)
+        for cell, error in cells_at_fault(without_other_stages(problems, stage), cells)
         if stage_key(cell.stage) in counting_stages
     ]
     refused_names = [*numbered.claimants, *(cell.unit for cell, _ in errors)]

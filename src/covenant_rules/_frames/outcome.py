@@ -119,7 +119,7 @@ def minimal_bloc(
     covenant = for_new_figures(covenant)
     registrations = registrations or covenant.registrations
     if covenant.links.figures:  # figures that are taken from other years must be kept
-        return evolve(covenant, registrations=registrations, reports=())
+        return evolve(covenant, registrations=registrations, reports=(), refusals=())
     return Bloc(covenant.covenant, registrations)
 
 

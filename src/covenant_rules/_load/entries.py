@@ -20,6 +20,7 @@ from covenant_rules._common.diagnostics import (
     errors_among,
 )
 from covenant_rules._common.names import NameIndex, clean_text
+from covenant_rules._common.refusals import errors_at, refused_reports
 from covenant_rules._common.stages import stage_key
 from covenant_rules._compiler.documents.in_memory import Given
 from covenant_rules._engine.compiled.bloc import Bloc
@@ -105,6 +106,7 @@ def read_entries(
     *,
     name: str = "reports",
     carry: bool = False,
+    skip_refused: bool = False,
 ) -> Entries:
     r"""Read a form, a table of figures or tasks, or a filled scoring table into rows to store.
 
@@ -116,6 +118,8 @@ def read_entries(
         carry: whether to read an Excel form that an edit of the covenant has outdated, as `form --prefill` does.
             Show the warnings to a person: W940 names each answer that is left out, and W941 each to check.
             A form of another `edition`, such as last year's, is still refused.
+        skip_refused: whether to leave out a refused report of a stage that does not decide, such as a self-score
+            with a wrong sum beside its appraisal. Its error is then among the warnings; show it to a person.
 
     Raises:
         CovenantError: with every invalid cell.
@@ -141,11 +145,18 @@ def read_entries(
         from covenant_rules._load.carrying import carry_reports  # noqa: PLC0415  (slow to import)
 
         filled, cells = carry_reports(bloc, source, problems)
-    if errors := errors_among(problems):
+    # Stored rows no longer show their doubt, so the refusals of all stages count.
+    errors = errors_among(problems)
+    if errors and (not skip_refused or errors_at(errors, filled.deciding_stage)):
         raise SpecError(errors)
+    refused = refused_reports(errors)
+
+    def accepted(rows: Iterable[dict[str, str]]) -> tuple[dict[str, str], ...]:
+        return tuple(row for row in rows if (row["unit"], row["stage"]) not in refused)
+
     units = {report.unit for report in filled.reports}
-    tasks = tuple(_task_rows(filled, (cell for cell in cells if cell.origin.lists_tasks)))
-    figures = _without_task_sums(_figure_rows(filled, with_every_no=True), tasks)
+    tasks = accepted(_task_rows(filled, (cell for cell in cells if cell.origin.lists_tasks)))
+    figures = _without_task_sums(accepted(_figure_rows(filled, with_every_no=True)), tasks)
     return Entries(figures, tasks, without_other_units(problems, units))
 
 

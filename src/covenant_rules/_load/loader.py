@@ -28,7 +28,7 @@ from covenant_rules._common.diagnostics import (
 )
 from covenant_rules._common.frozen import FrozenDict
 from covenant_rules._common.memo import stand_in
-from covenant_rules._common.refusals import in_force
+from covenant_rules._common.refusals import errors_at, in_force, without_other_stages
 from covenant_rules._common.warning_log import log_advice
 from covenant_rules._compiler.covenant import lints
 from covenant_rules._compiler.documents.in_memory import Frame, Values
@@ -104,22 +104,30 @@ class Loaded:
 
     @property
     def errors(self) -> tuple[Diagnostic, ...]:
-        """The diagnostics that stop scoring."""
-        return errors_among(self.diagnostics)
+        """The diagnostics that stop the scoring of the deciding stage."""
+        return errors_at(self.diagnostics, self.bloc.deciding_stage if self.bloc else None)
+
+    def diagnostics_at(self, stage: str | None) -> tuple[Diagnostic, ...]:
+        """Return the diagnostics without the refusals of other stages than *stage*, by default the deciding one."""
+        bloc = self.whole_bloc
+        if bloc is None:
+            return self.diagnostics
+        return without_other_stages(self.diagnostics, stage or bloc.deciding_stage)
 
     @property
     def whole_bloc(self) -> Bloc | None:
         """The bloc, if it was read to its end. It may have refusals."""
         return None if stops_reading(self.diagnostics) else self.bloc
 
-    def require_bloc(self) -> Bloc:
-        """Return the bloc, which can be scored.
+    def require_bloc(self, *, for_any_stage: bool = False) -> Bloc:
+        """Return the bloc, whose deciding stage can be scored; *for_any_stage*, no report's refusal is raised yet.
 
         Raises:
             SpecError: with every error.
         """
-        if self.bloc is None or self.errors:
-            raise SpecError(self.errors, bloc=self.whole_bloc)
+        errors = errors_at(self.diagnostics, None) if for_any_stage else self.errors
+        if self.bloc is None or errors:
+            raise SpecError(errors_among(self.diagnostics), bloc=self.whole_bloc)
         return self.bloc
 
 
@@ -155,6 +163,7 @@ def load(
 
     Raises:
         SpecError: with every error of all parts. If they could all be read, its `bloc` is the year to mend.
+            A doubt in a report that the deciding stage does not count is raised only when its own stage is scored.
 
     >>> import covenant_rules as cr
     >>> late = cr.Criterion("late", "Late files", 10, rule="core.declining", with_={"each": 2})
@@ -450,7 +459,7 @@ def with_cells(
     reported = evolve(
         reported, warnings=warnings, refusals=refusals, _report_warnings=report_warnings
     )
-    if errors:
+    if errors and errors_at(errors, reported.deciding_stage):
         raise SpecError(errors, bloc=reported)
     return reported
 

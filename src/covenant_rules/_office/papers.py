@@ -31,6 +31,7 @@ from covenant_rules._common.diagnostics import (
 from covenant_rules._common.language import Language, environment_language
 from covenant_rules._common.stages import is_half_year
 from covenant_rules._compiler.documents.problems import read_data
+from covenant_rules._engine.compiled.bloc import refusals_at
 from covenant_rules._engine.scoring.score import score
 from covenant_rules._engine.scoring.standing import Standings
 from covenant_rules._explain.results.tables import standings_by_bloc
@@ -341,7 +342,7 @@ def _bloc_writers(year: Year) -> Iterator[tuple[str, Callable[[Year], bytes]]]:
         if not year.is_partial:  # all periods are scored
             yield "giao-uoc", write_covenant
         for stage in bloc.stages:  # a year that has ended still gets its mid-year report
-            if is_half_year(stage) and not year.is_interim:
+            if is_half_year(stage) and not year.is_interim and not refusals_at(bloc, stage):
                 yield "bao-cao-so-ket", partial(_write_earlier_report, stage)
         yield "bao-cao-so-ket" if year.is_interim else "bao-cao-tong-ket", write_report
     yield "bien-ban", write_minutes

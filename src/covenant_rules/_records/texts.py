@@ -47,7 +47,9 @@ def load_texts(
         sources={**extracts, **(sources or {})},
     )
     # The advice on how the covenant is drafted changes no result, so it is skipped.
-    return inspect_files(files, registry, wants_advice=False, of_record=True).require_bloc()
+    loaded = inspect_files(files, registry, wants_advice=False, of_record=True)
+    # The record may be of any stage. Scoring that stage raises the refusals of its reports.
+    return loaded.require_bloc(for_any_stage=True)
 
 
 def faithful_texts(bloc: Bloc, registry: Registry) -> tuple[dict[str, Json], Bloc]:

@@ -167,14 +167,15 @@ class ReportUploadForm(forms.Form):
     def clean_report(self) -> dict[str, Answer]:
         """Return the unit's answers in the file, by key, and keep the library's warnings in `warnings`.
 
-        If the file has several stages, the unit itself gets the first, and the appraiser the last.
+        If the file has several stages, the unit itself gets the first, and the appraiser the last. So a slip in
+        the self-score does not stop the appraiser.
         """
         upload = self.cleaned_data["report"]
         # Read it under the unit's id, so that a table which names no unit is this one's. Messages get the real name.
         extension = upload.name.rpartition(".")[2]
         name = f"{self.unit}.{extension}"
         try:
-            entries = cr.read_entries(self.bloc, upload.read(), name=name, carry=True)
+            entries = cr.read_entries(self.bloc, upload.read(), name=name, carry=True, skip_refused=self.stage != SELF)
         except cr.CovenantError as error:
             raise forms.ValidationError(explain(error.diagnostics, located=True).replace(name, upload.name)) from error
         self.warnings = _explain_file_warnings(entries.warnings).replace(name, upload.name)

@@ -17,7 +17,7 @@ from uuid import UUID
 from covenant_rules._api.folders.copies import fingerprint, warn_of_copies
 from covenant_rules._api.folders.results import FolderRow, ScoredFolder
 from covenant_rules._common.arguments import require_type
-from covenant_rules._common.diagnostics import CovenantError, diagnostic
+from covenant_rules._common.diagnostics import CovenantError, diagnostic, errors_among
 from covenant_rules._common.frozen import FrozenDict
 from covenant_rules._engine.awards.conclude import Conclusions, conclude
 from covenant_rules._engine.awards.evaluate import State
@@ -151,7 +151,8 @@ def _score(
         # Shrink the cache: a covenant from a workbook is large, as it knows the place of every cell.
         RECENT_DEFINITIONS.drop_newcomers()
     bloc = loaded.bloc
-    if bloc is None or loaded.errors:
+    diagnostics = loaded.diagnostics_at(stage)
+    if bloc is None or errors_among(diagnostics):
         return ScoredFolder(folder.name, (), loaded.diagnostics)
     conclusions = conclude(score(bloc, stage=bloc.deciding_stage if stage is None else stage))
     hashes_before.check()  # raises if a file was changed meanwhile
@@ -160,7 +161,7 @@ def _score(
     return ScoredFolder(
         folder.name,
         rows,
-        (*loaded.diagnostics, *conclusions.warnings),
+        (*diagnostics, *conclusions.warnings),
         class_titles=FrozenDict({rule.id: rule.title for rule in policy.classes}),
         award_titles=FrozenDict({rule.id: rule.title for rule in policy.awards}),
         illustrative=bloc.illustrative,

@@ -22,6 +22,7 @@ from covenant_rules._common.diagnostics import Diagnostic, SpecError, diagnostic
 from covenant_rules._common.frozen import FrozenDict, frozen_dict
 from covenant_rules._common.language import Text, exact_text, fold_for_search
 from covenant_rules._common.memo import Memo, memo_of, once_per_value
+from covenant_rules._common.refusals import errors_at
 from covenant_rules._common.semantics import undone
 from covenant_rules._common.stages import deciding_stage, stage_key
 from covenant_rules._engine.compiled.covenant import (
@@ -575,7 +576,8 @@ class Bloc:
         awards: what `awards.yaml` says; None where there is none.
         texts: the text of every part that was read as text, by the name of its file, for decision records.
         links: what `links.yaml` takes from other bloc-years.
-        refusals: the errors to mend before it can be scored. Only the `bloc` of a `CovenantError` has any.
+        refusals: the errors to mend. One in a report withholds only the stages that count that report, so `load` raises
+            it only for the deciding stage. Any other is found only in the `bloc` of a `CovenantError`.
 
     >>> import covenant_rules as cr
     >>> bloc = cr.load("specs/nghe-an/du-thao/2025")
@@ -635,10 +637,15 @@ class Bloc:
         return ById({report.unit: report for report in self.reports if report.stage == stage})
 
 
-def require_accepted(bloc: Bloc) -> None:
-    """Raise the refusals of a *bloc* that was opened only to be mended."""
-    if bloc.refusals:
-        raise SpecError(bloc.refusals, bloc=bloc)
+def refusals_at(bloc: Bloc, stage: str | None = None) -> tuple[Diagnostic, ...]:
+    """Return the refusals that withhold the results of *stage*, by default the deciding one."""
+    return errors_at(bloc.refusals, stage or bloc.deciding_stage) if bloc.refusals else ()
+
+
+def require_accepted(bloc: Bloc, stage: str | None = None) -> None:
+    """Raise the `refusals_at` a *stage*, if there are any."""
+    if refusals := refusals_at(bloc, stage):
+        raise SpecError(refusals, bloc=bloc)
 
 
 def note_loaded(bloc: Bloc, registry: object) -> None:

@@ -16,6 +16,7 @@ from covenant_rules._common.diagnostics import (
     did_you_mean,
 )
 from covenant_rules._common.memo import once_per_value
+from covenant_rules._common.refusals import refused_reports
 from covenant_rules._common.stages import (
     FINAL,
     corrected_stages,
@@ -23,11 +24,12 @@ from covenant_rules._common.stages import (
     find_stage,
     stage_key,
 )
-from covenant_rules._engine.compiled.bloc import Bloc, is_checked, require_accepted
+from covenant_rules._engine.compiled.bloc import Bloc, is_checked, require_accepted, shared_covenant
 from covenant_rules._engine.compiled.covenant import Covenant
 from covenant_rules._engine.compiled.switches import id_at_period
 from covenant_rules._engine.formula.quantity import Quantity
 from covenant_rules._engine.scoring.band_gaps import figures_in_gaps
+from covenant_rules._engine.scoring.compiled import compares_units
 
 UNCLEAR_STAGE = "E540"
 UNKNOWN_STAGE = "E541"
@@ -36,7 +38,7 @@ UNKNOWN_STAGE = "E541"
 @once_per_value
 def checked_stage(bloc: Bloc, stage: str | None) -> str:
     """Return the stage to score, after checking that its values are within their limits."""
-    require_accepted(bloc)
+    require_accepted(bloc, stage)
     chosen = choose_stage(bloc, stage)
     problems = list(_beyond_limits(bloc, chosen))
     if not problems:
@@ -47,6 +49,26 @@ def checked_stage(bloc: Bloc, stage: str | None) -> str:
     if problems:
         raise ReportError(problems)
     return chosen
+
+
+@once_per_value
+def withheld_units(bloc: Bloc, stage: str) -> frozenset[str]:
+    """Return the units whose own points at *stage* rest on a refused report, for papers that show other stages too.
+
+    A merged unit counts together with its predecessors.
+    """
+    refused = refused_reports(bloc.refusals)
+    in_doubt = {unit for unit, its_stage in refused if stage_key(its_stage) == stage_key(stage)}
+    if not in_doubt:
+        return frozenset()
+    withheld: set[str] = set()
+    for registration in bloc.registrations:
+        reporters = {registration.unit, *registration.merged_from}
+        covenant = shared_covenant(bloc.covenant, registration)
+        depends_on_others = bloc.links.own is not None or compares_units(covenant)
+        if depends_on_others or reporters & in_doubt:
+            withheld |= reporters
+    return frozenset(withheld)
 
 
 def choose_stage(bloc: Bloc, stage: str | None) -> str:

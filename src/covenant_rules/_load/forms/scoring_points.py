@@ -10,7 +10,7 @@ gives, and there the score is that figure.
 from __future__ import annotations
 
 import re
-from collections.abc import Iterator, Mapping, Sequence
+from collections.abc import Collection, Iterator, Mapping, Sequence
 from fractions import Fraction
 
 from attrs import define, evolve, field
@@ -18,6 +18,7 @@ from attrs import define, evolve, field
 from covenant_rules._common.diagnostics import Diagnostic, NumberError, Span, diagnostic
 from covenant_rules._common.language import Text, fold_for_search
 from covenant_rules._common.names import clean_name
+from covenant_rules._common.refusals import of_report
 from covenant_rules._common.semantics import undone
 from covenant_rules._engine.compiled.covenant import (
     FULL_RULE,
@@ -87,6 +88,7 @@ class ColumnReader:
     *list_signs* has the sign that a heading such as “Điểm trừ” (penalties) gives to itself and to its list.
     *counted* has the scores that count for each criterion, with their signs.
     *doubtful* has the rows that may be misread, and *confirmed* the nodes whose written sum agrees with the reading.
+    *refusals* wait for the cells of the report, each with the nodes whose points it doubts.
     """
 
     covenant: Covenant
@@ -101,6 +103,7 @@ class ColumnReader:
     counted: dict[Node, dict[PrintedRow, Fraction]] = field(factory=dict)
     doubtful: set[PrintedRow] = field(factory=set)
     confirmed: set[Node] = field(factory=set)
+    refusals: list[tuple[Diagnostic, Collection[Node]]] = field(factory=list)
 
     def read(self) -> list[Cell]:
         """Return the report's cells for this column, one for each scored criterion; faults go to `problems`."""
@@ -109,26 +112,27 @@ class ColumnReader:
             if match_points(self._text(row)) and self._score(row):  # these points would be lost
                 self._report(UNKNOWN_ROW, row, title=row.title[:80])
         nodes = nodes_of(self.covenant)
-        cells: list[Cell] = []
+        cells: dict[Node, list[Cell]] = {}
         left_empty = []
         # Some units score a content as a whole and leave its criteria empty. Those criteria are then not read.
         stated_contents = {node for node in nodes if self._is_stated_whole(node)}
         for node in nodes:
             if node in stated_contents:
-                cells += self._read_content(node)
+                cells[node] = list(self._read_content(node))
             elif isinstance(node.item, Criterion) and node.parents[-1] not in stated_contents:
                 # A criterion without standard points, such as a bonus, may be left empty.
                 if node.item.points and not self._is_filled(node):
                     left_empty.append(node)
                 else:
-                    cells += self._read_criterion(node, node.item)
+                    cells[node] = list(self._read_criterion(node, node.item))
         if left_empty:
             self._report_missing(left_empty)
         # The sums in the table give no cells. They are only compared with what the criteria add up to.
         self._add_up([node for node in nodes if node not in stated_contents])
         self._check_totals(nodes)
         self._report_doubtful(nodes)
-        return cells
+        self._report_refusals(cells)
+        return [cell for of_node in cells.values() for cell in of_node]
 
     # Cells
 
@@ -144,6 +148,22 @@ class ColumnReader:
         self.problems.append(
             diagnostic(code, self._span(row), related=(), suggestion=None, **values)
         )
+
+    def _refuse(
+        self, code: str, row: PrintedRow, nodes: Collection[Node], **values: Text | Fraction | str
+    ) -> None:
+        """Note a doubt about the points of *nodes*, for `_report_refusals`."""
+        refusal = diagnostic(
+            code, self._span(row), related=(), suggestion=None, unit=self.unit_title, **values
+        )
+        self.refusals.append((refusal, nodes))
+
+    def _report_refusals(self, cells: Mapping[Node, Sequence[Cell]]) -> None:
+        """Report each refusal with the *cells* under its nodes, so that it ends where a later stage replaces them."""
+        for refusal, nodes in self.refusals:
+            doubted = (node for node in cells if not {node, *node.parents}.isdisjoint(nodes))
+            keys = [cell.measure for node in doubted for cell in cells[node]]
+            self.problems.append(of_report(refusal, self.scorer.unit, self.scorer.stage, *keys))
 
     def _text(self, row: PrintedRow) -> str:
         """Return what a row has in our column; empty for a dash or dots, and in a table without that column."""
@@ -326,7 +346,7 @@ class ColumnReader:
             if subtotal and scores.pop(heading, Fraction()):
                 change = sign * subtotal
                 capped = _points(_capped(criterion.points + change, [change], criterion))
-                self._compare(heading, [subtotal, capped - criterion.points])
+                self._compare(heading, [subtotal, capped - criterion.points], [node])
 
     def _points_of_details(
         self,
@@ -464,7 +484,7 @@ class ColumnReader:
                 self.points[parent] = _points(self.capped[parent])
             # The table may print the sum before or after the content's caps.
             row = self.matching.rows.get(parent)
-            if row and self._compare(row, [self.points[parent], uncapped]):
+            if row and self._compare(row, [self.points[parent], uncapped], [parent]):
                 self.confirmed.add(parent)
 
     def _check_totals(self, nodes: Sequence[Node]) -> None:
@@ -484,13 +504,15 @@ class ColumnReader:
                     )
                     sums.insert(index, _points(limited(parts, self.covenant.limits)))
                     groups.insert(index, contents)
-                agreeing = self._compare(row, sums)
+                agreeing = self._compare(row, sums, [node for group in groups for node in group])
                 for group, total in zip(groups, sums, strict=True):
                     if total in agreeing:
                         self.confirmed.update(group)
 
-    def _compare(self, row: PrintedRow, sums: Sequence[Fraction]) -> list[Fraction]:
-        """Return the *sums* that the number on *row* agrees with. If there is none, refuse it and name the first."""
+    def _compare(
+        self, row: PrintedRow, sums: Sequence[Fraction], nodes: Collection[Node]
+    ) -> list[Fraction]:
+        """Return the *sums* of *nodes* that the number on *row* agrees with. Refuse it if it is near none of them."""
         # A sum counts for nothing, so words or a formula without a value in its place stop nothing.
         starts_with_digit = self._text(row).lstrip("+-–− ")[:1].isdigit()
         printed = self._score(row) if starts_with_digit else None
@@ -502,9 +524,7 @@ class ColumnReader:
         agreeing = [total for total in sums if abs(abs(printed) - abs(total)) <= tolerance]
         if not agreeing:
             title = f"{row.label.number} {row.title[:80]}".strip()
-            self._report(
-                ADDED_WRONGLY, row, unit=self.unit_title, title=title, printed=printed, sum=sums[0]
-            )
+            self._refuse(ADDED_WRONGLY, row, nodes, title=title, printed=printed, sum=sums[0])
         return agreeing
 
     def _report_doubtful(self, nodes: Sequence[Node]) -> None:
@@ -517,10 +537,7 @@ class ColumnReader:
                 doubtful_rows[node] = rows[0]
         for node, row in doubtful_rows.items():
             if node in self.points:
-                points = self.points[node]
-                self._report(
-                    NOT_CONFIRMED, row, unit=self.unit_title, node=node.item.id, sum=points
-                )
+                self._refuse(NOT_CONFIRMED, row, [node], node=node.item.id, sum=self.points[node])
 
     def _parts_beyond_heading(self, nodes: Sequence[Node]) -> dict[Node, PrintedRow]:
         """Return the scored parts that may be bonuses or penalties: they do not make up their heading's standard."""

@@ -18,7 +18,7 @@ from covenant_rules._common.semantics import undone
 from covenant_rules._common.stages import FINAL, corrections_of_final, find_stage, stage_key
 from covenant_rules._compiler.documents.problems import Problems
 from covenant_rules._engine.awards.conclude import as_when_recorded
-from covenant_rules._engine.compiled.bloc import Bloc
+from covenant_rules._engine.compiled.bloc import Bloc, refusals_at
 from covenant_rules._engine.compiled.links import Extract
 from covenant_rules._engine.model.links import Links, Source
 from covenant_rules._engine.rules.registry import Registry
@@ -193,12 +193,12 @@ class SourceFinder:
             return year
         if isinstance(year, Bloc):
             _pass_on_warnings(year, name, problems)
-            if (
-                year.refusals
-            ):  # they withhold the results of this year too, which is still read to its end
-                problems.add_error(SpecError(year.refusals), ("sources", name), key=True)
+            stage = source.stage or self._default_stage(year)
+            # They withhold the results of this year too, which is still read to its end.
+            if refusals := refusals_at(year, stage):
+                problems.add_error(SpecError(refusals), ("sources", name), key=True)
                 year = evolve(year, refusals=())
-            return score(year, stage=source.stage or self._default_stage(year))
+            return score(year, stage=stage)
         raise TypeError(
             f"source `{name}` is of type {type(year).__name__}; "
             "wanted is a Bloc, Standings, a path, or the bytes of a record"

@@ -57,6 +57,10 @@ from covenant_rules._load.reports.likely_slips import (
 )
 from covenant_rules._load.reports.locating import Locate
 from covenant_rules._load.reports.mergers import check_merged_values
+from covenant_rules._load.reports.refused_reports import (
+    joined_across_stages,
+    pass_on_to_corrections,
+)
 from covenant_rules._load.reports.rule_decimals import TOO_MANY_DECIMALS, with_advice_for_rule
 from covenant_rules._load.reports.settled_drafts import settle_drafts
 from covenant_rules._load.reports.special_rows import (
@@ -135,6 +139,7 @@ def attach_reports(
     similar_units = [] if are_registered else list(check_units(list(gathered), bloc.covenant))
     completed = complete_corrections(gathered, bloc, problems)
     drafts = {(draft.unit, draft.stage): draft for draft in completed}
+    pass_on_to_corrections(problems, gathered, drafts.values(), bloc.covenant.corrects)
     reports = tuple(draft.report() for draft in drafts.values())
     bloc = evolve(
         bloc,
@@ -169,6 +174,7 @@ def attach_reports(
     if not stops_reading(problems):
         problems += check_absent_zeros(bloc, unit_locator(drafts.values()))
         problems += check_self_scores(bloc, locate)
+    problems[:] = joined_across_stages(problems)
     return bloc
 
 
@@ -475,7 +481,7 @@ class _Builder:
             return
         measure = self.measures[cell.measure]
         if problem := reading_problem(cell.value, measure.quantity, declared_title(measure).vi):
-            self.problems.append(evolve(problem, span=cell.value_span))
+            self.problems.append(cell.located(problem))
         elif type(cell.value) in _PARSED_ONCE:
             self.parsed[_cache_key(cell)] = number
 
@@ -519,8 +525,7 @@ class _Builder:
         if has_reason and prefix in (WAIVER, NOT_APPLICABLE, INVALID):
             # In old records a reason alone never meant yes.
             holds = prefix != WAIVER and not undone("reason-alone-means-yes")
-            error = unclear_answer_error(cell.measure, "")
-            self.problems.append(evolve(error, span=cell.value_span))
+            self.problems.append(cell.located(unclear_answer_error(cell.measure, "")))
             if holds:
                 self._take(cell._replace(value=True), draft)
 
@@ -639,7 +644,7 @@ class _Builder:
                 if problem := borrowed_mark_warning(cell.value, quantity, title, decimal_mark):
                     warned.add(cell.measure)
             if problem is not None:
-                self.problems.append(evolve(problem, span=cell.value_span))
+                self.problems.append(cell.located(problem))
 
     def _decimal_marks(self) -> tuple[dict[str, str], set[tuple[str, str]]]:
         """Return the decimal mark of each file whose figures agree on one, as `95,5` and `7,25` do.

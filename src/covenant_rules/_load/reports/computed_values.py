@@ -10,6 +10,7 @@ from collections.abc import Iterator
 from fractions import Fraction
 
 from covenant_rules._common.diagnostics import Diagnostic, diagnostic
+from covenant_rules._common.refusals import of_report
 from covenant_rules._common.semantics import undone
 from covenant_rules._common.stages import deciding_stage
 from covenant_rules._engine.compiled.bloc import Bloc
@@ -38,14 +39,17 @@ from covenant_rules._load.tabular.cells import NOT_APPLICABLE
 def check_bands(bloc: Bloc, locate: Locate) -> Iterator[Diagnostic]:
     """Yield an error for each figure that falls between two bands.
 
-    A gap in a line of an earlier stage does not keep the deciding stage from being scored.
+    A line without `otherwise` has no points for such a figure, so that error stops the reading. It is left to the
+    scoring of its stage, unless that stage decides.
     """
     deciding = deciding_stage(bloc.stages, bloc.covenant.corrects)
     for stage in bloc.stages:
-        of_lines = stage == deciding and not undone("gaps-refuse-the-year")
-        for gap in figures_in_gaps(bloc, stage, of_lines=of_lines):
-            measures = measures_needed_by(gap.lookup.failure_condition, bloc.covenant)
-            yield gap.error(locate_any(gap.evidence, measures, locate))
+        for gap in figures_in_gaps(bloc, stage, of_lines=not undone("gaps-refuse-the-year")):
+            lookup = gap.lookup
+            if lookup.is_of_narrow_gaps or lookup.criterion is None or stage == deciding:
+                measures = measures_needed_by(lookup.failure_condition, bloc.covenant)
+                error = gap.error(locate_any(gap.evidence, measures, locate))
+                yield of_report(error, gap.evidence.registration.unit, stage)
 
 
 def check_computed_values(evidence: UnitEvidence, locate: Locate) -> Iterator[Diagnostic]:

@@ -8,6 +8,7 @@ from fractions import Fraction
 from covenant_rules._common.diagnostics import Diagnostic, Span, diagnostic, stops_reading
 from covenant_rules._common.language import Text
 from covenant_rules._common.names import name_key
+from covenant_rules._common.refusals import of_report
 from covenant_rules._engine.compiled.bloc import Bloc, Report
 from covenant_rules._engine.compiled.covenant import Content, Covenant
 from covenant_rules._engine.compiled.roster import roster_of
@@ -50,20 +51,17 @@ def _findings(bloc: Bloc, locate: Locate) -> Iterator[Diagnostic]:
     if stops_reading(band_errors):
         return  # formulas have no value for such figures
     units = _evidence_to_check(bloc)
-    merge_problems = [problem for unit in units for problem in check_merged_values(unit, locate)]
+    merge_problems = [
+        of_report(problem, evidence.registration.unit, evidence.report.stage)
+        for evidence in units
+        for problem in check_merged_values(evidence, locate)
+    ]
     yield from merge_problems
     if stops_reading(merge_problems):
         return  # formulas have no value for such merged figures
     for evidence in units:
-        # A quick look spares most units these two slow checks.
-        if may_fail(evidence):
-            yield from check_computed_values(evidence, locate)
-            yield from check_far_results(evidence, locate)
-        yield from _check_idle_periods(evidence, locate)
-        yield from _check_excused_jurors(evidence, locate)
-        yield from _check_post(evidence, locate)
-        yield from _check_stated(evidence, locate)
-        yield from _check_linked(evidence, locate)
+        for problem in _check_unit(evidence, locate):
+            yield of_report(problem, evidence.registration.unit, evidence.report.stage)
     if bloc.links.own is not None:  # units take figures from other units of this year
         for stage in bloc.stages:
             _, link_problems = bloc.links.own.settle(bloc, stage)
@@ -71,6 +69,18 @@ def _findings(bloc: Bloc, locate: Locate) -> Iterator[Diagnostic]:
     yield from _check_blocs(bloc, locate)
     yield from check_predecessors(bloc, locate)
     yield from find_outliers(bloc, locate)
+
+
+def _check_unit(evidence: UnitEvidence, locate: Locate) -> Iterator[Diagnostic]:
+    # A quick look spares most units these two slow checks.
+    if may_fail(evidence):
+        yield from check_computed_values(evidence, locate)
+        yield from check_far_results(evidence, locate)
+    yield from _check_idle_periods(evidence, locate)
+    yield from _check_excused_jurors(evidence, locate)
+    yield from _check_post(evidence, locate)
+    yield from _check_stated(evidence, locate)
+    yield from _check_linked(evidence, locate)
 
 
 def _evidence_to_check(bloc: Bloc) -> list[UnitEvidence]:

@@ -11,10 +11,12 @@ from collections.abc import Iterator, Mapping, Sequence
 
 from covenant_rules._common.diagnostics import Diagnostic, diagnostic
 from covenant_rules._common.names import name_key
+from covenant_rules._common.refusals import of_report
 from covenant_rules._common.stages import corrected_stages, stage_key
+from covenant_rules._engine.compiled.switches import id_at_period
 from covenant_rules._load.reports.drafts import Draft
 from covenant_rules._load.tabular.cells import Cell
-from covenant_rules._load.tabular.task_lists import Task
+from covenant_rules._load.tabular.task_lists import SUMS, Task
 
 TASK_LEFT_OUT = "E545"
 
@@ -32,7 +34,7 @@ def check_corrected_lists(
         keys = ((unit, name, period, earlier) for earlier in corrected_stages(stage, corrects))
         nearest = next((by_stage[key] for key in keys if key in by_stage), ())
         if lacking := _lacking_tasks(nearest, tasks):
-            yield diagnostic(
+            refusal = diagnostic(
                 TASK_LEFT_OUT,
                 tasks[0].value_span,
                 unit=unit,
@@ -40,6 +42,8 @@ def check_corrected_lists(
                 earlier=lacking[0].stage,
                 count=len(lacking),
             )
+            sums = (id_at_period(f"{name}.{each}", period or None) for each in SUMS)
+            yield of_report(refusal, tasks[0].unit, tasks[0].stage, *sums)
 
 
 def _lacking_tasks(earlier: Sequence[Cell], later: Sequence[Cell]) -> list[Cell]:

@@ -336,6 +336,10 @@ class Drafts:
         spellings = self._stage_spellings
         return stage in spellings.get(stage_key(stage), ()) and len(spellings) <= MAX_STAGES
 
+    def with_spelling(self, unit: str, stage: str) -> Draft | None:
+        """Return the draft that took the cells of a *unit* and a *stage*, as these were written."""
+        return self._by_spelling.get((unit, stage))
+
     def of_same_unit(self, cell: Cell) -> list[Draft]:
         """Return the draft that *cell* would join, or else those of its unit at other stages. None is begun."""
         unit = self._new_units.get(name_key(cell.unit)) or self.vocabulary.unit(cell.unit) or ""

@@ -7,10 +7,12 @@ from collections.abc import Callable, Collection, Container, Iterable, Iterator,
 from fractions import Fraction
 from functools import partial
 
-from covenant_rules._common.diagnostics import Diagnostic, Span, diagnostic
+from covenant_rules._common.diagnostics import Diagnostic, Entry, Span, diagnostic
 from covenant_rules._common.language import Text, number_text, word
 from covenant_rules._common.memo import MemoizedFunction
 from covenant_rules._common.names import name_key
+from covenant_rules._common.refusals import about, of_report, refused_reports
+from covenant_rules._common.stages import corrected_stages, stage_key
 from covenant_rules._common.unit_names import have_other_accents
 from covenant_rules._compiler.fraction_doubts import (
     PercentColumn,
@@ -88,7 +90,11 @@ def check_units(drafts: Collection[Draft], covenant: Covenant) -> Iterator[Diagn
     for draft in doubtful_newcomers(drafts, covenant):
         if draft.unit not in named_alike:
             at = next(draft.first_cells()).unit_span
-            yield diagnostic(FEW_FIGURES_UNDER_NEW_NAME, at, unit=draft.unit)
+            refusal = diagnostic(FEW_FIGURES_UNDER_NEW_NAME, at, unit=draft.unit)
+            # Only the stages that it corrects are spared: at any other, it is open whether this unit takes part.
+            earlier = corrected_stages(draft.stage, covenant.corrects)
+            stages = {each.stage for each in drafts if stage_key(each.stage) not in earlier}
+            yield about(refusal, (Entry(draft.unit, stage) for stage in stages))
 
 
 def _split_units(drafts: Collection[Draft], blocs: Mapping[str, str]) -> Iterator[tuple[str, str]]:
@@ -146,7 +152,7 @@ def check_points_as_rates(
     for highest in _highest_by_table(drafts, criteria):
         for measure, (value, cell) in highest.items():
             if may_be_points(measure, value, vocabulary.covenant) and not _says_per_cent(cell):
-                yield diagnostic(
+                refusal = diagnostic(
                     POINTS_AS_RATES,
                     cell.value_span,
                     measure=measure,
@@ -154,7 +160,14 @@ def check_points_as_rates(
                     node=criteria[measure].id,
                     points=criteria[measure].points,
                 )
+                yield about(refusal, _reports_from(cell.origin, drafts))
                 break  # one example is enough for the table
+
+
+def _reports_from(table: Origin, drafts: Iterable[Draft]) -> Iterator[Entry]:
+    for draft in drafts:
+        if any(cell.origin is table for cell in draft.first_cells()):
+            yield Entry(draft.unit, draft.stage)
 
 
 def _highest_by_table(
@@ -216,8 +229,8 @@ def check_percentages(
         if not below_one:
             continue
         # A cell with the sign, such as `0,5%`, means what it says.
-        suspects: list[Share] = [
-            (draft.values[key], draft.unit, draft.cells[key].value_span)
+        suspects = [
+            draft
             for draft in drafts
             if id(draft.values.get(key)) in below_one and "%" not in str(draft.cells[key].value)
         ]
@@ -225,14 +238,21 @@ def check_percentages(
             # Whether the small values deserve a warning also depends on the other units' values and the limit.
             above_one = [value for value in distinct if value > 1]
             upper_limit = vocabulary.measures[key].quantity.high
-            small = [value for value, _, _ in suspects]
+            small = [draft.values[key] for draft in suspects]
             if 1 in distinct and _has_bare_one(drafts, key):
                 small.append(Fraction(1))
             column = doubtful_column(upper_limit, small, above_one)
             errors = list(_fraction_errors(drafts, key, column, bloc)) if column else []
-            yield from errors or reported_fraction_warnings(
-                bloc, key, upper_limit, suspects, above_one
-            )
+            yield from errors
+            # A stage that is not withheld is scored, so its small values still need their warnings.
+            withheld = {stage for _, stage in refused_reports(errors)}
+            shares: list[Share] = [
+                (draft.values[key], draft.unit, draft.cells[key].value_span)
+                for draft in suspects
+                if draft.stage not in withheld
+            ]
+            if shares:
+                yield from reported_fraction_warnings(bloc, key, upper_limit, shares, above_one)
 
 
 def _has_bare_one(drafts: Iterable[Draft], key: str) -> bool:
@@ -247,18 +267,17 @@ def _fraction_errors(
 ) -> Iterator[Diagnostic]:
     """Refuse each figure in a doubtful *column* that has two readings, unless its sign or a note settles it."""
     roster = roster_of(bloc)
-    refused_cells = set()  # a correcting stage inherits them
     for draft in drafts:
         value = draft.values.get(key)
         if value is None or not column.may_be_fraction(value):
             continue
         cell = draft.cells[key]
         is_settled = cell.note or has_percent_sign(str(cell.value))
-        if is_settled or cell.value_span in refused_cells:
+        if is_settled:
             continue
         if expects_large_percents(bloc.covenant, key, roster.registrations.get(draft.unit)):
-            refused_cells.add(cell.value_span)
-            yield fraction_error(key, draft.unit, value, cell.value_span)
+            refusal = fraction_error(key, draft.unit, value, cell.value_span)
+            yield of_report(refusal, draft.unit, draft.stage)
 
 
 def _is_below_one(value: Fraction | int) -> bool:

@@ -10,6 +10,7 @@ from collections.abc import Container, Iterator
 
 from covenant_rules._common.diagnostics import CovenantError, Diagnostic, diagnostic
 from covenant_rules._common.language import word
+from covenant_rules._common.refusals import of_report
 from covenant_rules._common.semantics import undone
 from covenant_rules._common.stages import stage_name
 from covenant_rules._engine.compiled.bloc import Bloc, Report
@@ -99,8 +100,8 @@ def check_predecessors(bloc: Bloc, locate: Locate) -> Iterator[Diagnostic]:
     """Report what predecessors give and their successor does not take over; each key gets one warning."""
     successors = roster_of(bloc).successors
     warned = set()
-    refused_cells = set()  # a correcting stage inherits them
     for report in bloc.reports:
+        refused_keys = set()  # once, although a divided unit has several successors
         if len(successors.get(report.unit, ())) > 1:
             yield from _check_divided_sums(report, bloc, locate)
         for unit in successors.get(report.unit, ()):
@@ -109,9 +110,9 @@ def check_predecessors(bloc: Bloc, locate: Locate) -> Iterator[Diagnostic]:
             successor_values = {*successor.report.values, *successor.linked}
             for key in keys_of(report):
                 if refusal := loss_refusal(key, report, successor, bloc, locate):
-                    if refusal.span not in refused_cells:
-                        refused_cells.add(refusal.span)
-                        yield refusal
+                    if key not in refused_keys:
+                        refused_keys.add(key)
+                        yield of_report(refusal, unit, report.stage)
                     continue
                 warning = _why_not_taken_over(key, successor_values, bloc.covenant)
                 if warning is None or key in warned:
@@ -144,9 +145,10 @@ def _check_divided_sums(predecessor: Report, bloc: Bloc, locate: Locate) -> Iter
         ]
         if len(takers) > 1:
             at = locate(predecessor.unit, predecessor.stage, name)
-            yield diagnostic(
+            refusal = diagnostic(
                 COUNTED_TWICE, at, measure=name, unit=predecessor.unit, successors=", ".join(takers)
             )
+            yield of_report(refusal, predecessor.unit, predecessor.stage)
             return
 
 

@@ -7,6 +7,7 @@ from collections.abc import Collection, Mapping, Sequence
 from attrs import evolve
 
 from covenant_rules._common.diagnostics import Diagnostic
+from covenant_rules._common.refusals import of_report
 from covenant_rules._common.stages import SELF, corrected_stages, stage_key
 from covenant_rules._engine.compiled.bloc import Bloc, Report
 from covenant_rules._engine.compiled.roster import roster_of
@@ -50,14 +51,9 @@ def settle_drafts(
             history = evolve(history, self_scored=frozenset(own))
         settlements.append((draft, settle(evidence, history)))
     # Drafts change only now, since a later stage is compared with the earlier ones as they were written.
-    errors: dict[object, Diagnostic] = {}
     for draft, settlement in settlements:
-        for error in _located_refusals(draft, settlement):
-            errors.setdefault(
-                (error.span, error.message("en")), error
-            )  # a later stage inherits them
+        problems += _located_refusals(draft, settlement)
         _apply(settlement, draft)
-    problems.extend(errors.values())
     return any(settlement.removed for _, settlement in settlements)
 
 
@@ -101,7 +97,7 @@ def _located_refusals(draft: Draft, settlement: Settlement) -> list[Diagnostic]:
     for error, keys in settlement.refusals:
         # The figure of a merged unit's predecessor has no cell here.
         cell = next(draft.cells[key] for key in keys if key in draft.cells)
-        errors.append(evolve(error, span=cell.value_span))
+        errors.append(of_report(evolve(error, span=cell.value_span), draft.unit, draft.stage))
     return errors
 
 

@@ -17,7 +17,7 @@ from __future__ import annotations
 
 from collections.abc import Iterable
 
-from attrs import evolve, frozen
+from attrs import frozen
 
 from covenant_rules._common.diagnostics import (
     Diagnostic,
@@ -113,8 +113,7 @@ class SpecialRowReader:
         prefix, _, name = cell.measure.partition(":")
         holds = row_holds(prefix, cell.value)
         if not is_clear_answer(prefix, cell.value):
-            error = unclear_answer_error(cell.measure, cell.value)
-            self.problems.append(evolve(error, span=cell.value_span))
+            self.problems.append(cell.located(unclear_answer_error(cell.measure, cell.value)))
             # A record may have its reason in place of the answer.
             if not cell.note and prefix != WAIVER:
                 cell = cell._replace(note=cell_text(cell.value))

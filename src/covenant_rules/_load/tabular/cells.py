@@ -9,7 +9,8 @@ from typing import NamedTuple, Protocol
 
 from attrs import evolve, field, frozen
 
-from covenant_rules._common.diagnostics import LONGEST_NAME, Span
+from covenant_rules._common.diagnostics import LONGEST_NAME, Diagnostic, Span
+from covenant_rules._common.refusals import of_report
 from covenant_rules._load.tabular.grid import CellNumber
 
 # The headers of columns, as programs write them.
@@ -120,6 +121,10 @@ class Cell(NamedTuple):
     def is_lookalike(self) -> bool:
         """Whether its name is no measure, and may be spare or misspelt."""
         return self.measure.partition("@")[0] in self.origin.lookalikes
+
+    def located(self, problem: Diagnostic) -> Diagnostic:
+        """Return *problem* at the place of the value; as a refusal, it is about this entry alone."""
+        return of_report(evolve(problem, span=self.value_span), self.unit, self.stage, self.measure)
 
     def _label(self, column: int | None) -> Span:
         """Return where a name of this cell stands: in its row under *column*, or else in the header above it."""

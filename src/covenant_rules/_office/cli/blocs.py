@@ -9,7 +9,7 @@ from pathlib import Path
 
 from attrs import evolve
 
-from covenant_rules._common.diagnostics import Diagnostic, ReportError, SpecError
+from covenant_rules._common.diagnostics import Diagnostic, ReportError, SpecError, errors_among
 from covenant_rules._common.language import Language, Text
 from covenant_rules._engine.compiled.bloc import Bloc, resolve_title_to_id, unknown_unit_error
 from covenant_rules._engine.rules.registry import Registry
@@ -29,29 +29,36 @@ def installed_rules(*, strict: bool | None = None) -> Registry:
 
 @contextmanager
 def opened(
-    files: Files, *others: Path, language: Language, with_advice: bool = False
+    files: Files,
+    *others: Path,
+    language: Language,
+    stage: str | None = None,
+    with_advice: bool = False,
 ) -> Iterator[Bloc]:
     """Yield the loaded bloc of *files*, and check afterwards that neither they nor the *others* have changed.
 
     Only *with_advice* do its warnings include the advice on its covenant, which pages show.
 
     Raises:
-        SpecError: an error stops scoring, with everything that was found; or a file changed meanwhile.
+        SpecError: an error stops the scoring of *stage*, with everything that was found; or a file changed meanwhile.
     """
     hashes = FileHashes.of(files, others=others)
-    yield scorable_bloc(inspect_files(files, installed_rules(), wants_advice=with_advice), language)
+    loaded = inspect_files(files, installed_rules(), wants_advice=with_advice)
+    yield scorable_bloc(loaded, language, stage)
     hashes.check()
 
 
-def scorable_bloc(loaded: Loaded, language: Language) -> Bloc:
+def scorable_bloc(loaded: Loaded, language: Language, stage: str | None = None) -> Bloc:
     """Return the bloc of *loaded*, and show the warnings that can affect its results.
 
     Raises:
-        SpecError: with everything that was found, where an error stops scoring.
+        SpecError: with everything that was found, where an error stops the scoring of *stage*, by default the
+            deciding one.
     """
-    if loaded.bloc is None or loaded.errors:
+    diagnostics = loaded.diagnostics_at(stage)
+    if loaded.bloc is None or errors_among(diagnostics):
         raise SpecError(loaded.diagnostics)
-    show_warnings(loaded.diagnostics, language)
+    show_warnings(diagnostics, language)
     return loaded.bloc
 
 

@@ -13,7 +13,7 @@ from covenant_rules._common.diagnostics import Diagnostic, Severity, diagnostic,
 from covenant_rules._common.language import Language, without_control_characters
 from covenant_rules._common.progress import track_progress
 from covenant_rules._common.stages import stages_latest_first
-from covenant_rules._engine.compiled.bloc import Bloc
+from covenant_rules._engine.compiled.bloc import Bloc, refusals_at
 from covenant_rules._engine.scoring.score import score
 from covenant_rules._load.folder_search import covenant_beside, folders_under
 from covenant_rules._load.loader import all_diagnostics, inspect_files
@@ -105,7 +105,7 @@ def _show_reports(bloc: Bloc, language: Language) -> None:
     described_units: set[str] = set()
     for stage in stages_latest_first(bloc.stages, bloc.covenant.corrects):
         units = {unit for unit, report in bloc.at(stage).items() if report.values or report.stated}
-        if described_units and units <= described_units:
+        if refusals_at(bloc, stage) or (described_units and units <= described_units):
             continue
         described_units |= units
         text = describe_reports(score(bloc, stage=stage), language=language)

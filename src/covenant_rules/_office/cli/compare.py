@@ -163,7 +163,7 @@ def what_if_command(  # noqa: PLR0913  (one for each option)
     from covenant_rules._office.terminal.whatif import print_scenarios  # noqa: PLC0415
 
     files = Files.of(path, registrations=registrations, reports=reports)
-    with opened(files, scenarios, language=screen.language_of(lang)) as bloc:
+    with opened(files, scenarios, language=screen.language_of(lang), stage=stage) as bloc:
         if out is not None:
             # An unknown ending is refused now, before the long work.
             write_method = _frame_writer_for(out)

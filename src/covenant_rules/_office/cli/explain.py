@@ -109,7 +109,8 @@ def explain_command(  # noqa: PLR0913  (one argument is one option of the comman
     # Only the plain account can show the notes on figures; a page or a Word file cannot.
     if notes and (is_page or out is not None):
         raise ReportError(diagnostic(NOTES_DO_NOT_APPLY))
-    with opened(Files.of(path, reports=reports), language=language, with_advice=is_page) as bloc:
+    files = Files.of(path, reports=reports)
+    with opened(files, language=language, stage=stage, with_advice=is_page) as bloc:
         standings = score(bloc, stage=stage)
     unit = known_unit(unit, {result.card.unit: result.card.title for result in standings})
     if criterion is not None:

@@ -6,7 +6,7 @@ from collections.abc import Collection
 from pathlib import Path
 
 from covenant_rules._common.atomic_write import make_folder
-from covenant_rules._common.diagnostics import MOST_LINES, ReportError, diagnostic
+from covenant_rules._common.diagnostics import MOST_LINES, ReportError, diagnostic, errors_among
 from covenant_rules._common.language import Language, word
 from covenant_rules._common.progress import track_progress
 from covenant_rules._common.stages import (
@@ -162,17 +162,19 @@ def _load_for_prefill(files: Files, stage: str, language: Language) -> Bloc:
     """
     loaded = inspect_files(files, installed_rules())
     # All is well, or there are no files of reports to carry over.
-    if not loaded.errors or not isinstance(files.reports, Path):
-        return scorable_bloc(loaded, language)
+    if not errors_among(loaded.diagnostics_at(stage)) or not isinstance(files.reports, Path):
+        return scorable_bloc(loaded, language, stage)
     without_reports = inspect_files(files.without_reports, installed_rules())
     if without_reports.bloc is None or without_reports.errors:
-        return scorable_bloc(loaded, language)  # it raises, since not only the reports are wrong
+        return scorable_bloc(
+            loaded, language, stage
+        )  # it raises, since not only the reports are wrong
 
     problems = list(without_reports.diagnostics)
     bloc, answers_to_check = with_carried_reports(
         without_reports.bloc, files.reports, stage, problems
     )
-    scorable_bloc(Loaded(bloc, tuple(problems)), language)  # shows the warnings, or raises
+    scorable_bloc(Loaded(bloc, tuple(problems)), language, stage)  # shows the warnings, or raises
     # They are shown in portions: a longer list would be cut short, and no later command can name these answers.
     for start in range(0, len(answers_to_check), MOST_LINES):
         show_warnings(answers_to_check[start : start + MOST_LINES], language)

@@ -19,7 +19,7 @@ from covenant_rules._compiler.documents.in_memory import to_yaml_text
 from covenant_rules._compiler.documents.problems import read_data
 from covenant_rules._compiler.documents.yaml_parser import MAX_UNIT_VALUES
 from covenant_rules._engine.awards.officers import offices
-from covenant_rules._engine.compiled.bloc import Bloc
+from covenant_rules._engine.compiled.bloc import Bloc, refusals_at
 from covenant_rules._engine.model.links import Links
 from covenant_rules._engine.scoring.report_checks import choose_stage
 from covenant_rules._engine.scoring.score import score
@@ -143,7 +143,7 @@ def _next_office(
         if not elects_other_officers(score(bloc, stage=stage or bloc.deciding_stage)):
             return content, []
     except SpecError as error:  # who is elected is not known until the year is mended
-        if not bloc.refusals:  # those were shown already
+        if not refusals_at(bloc, stage):  # those were shown already
             show(error.diagnostics, language)
         return content, []
     emptied = without_signers(content)

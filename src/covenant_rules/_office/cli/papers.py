@@ -108,7 +108,10 @@ def papers_command(  # noqa: PLR0913  (each is an option of the command)
     needs_results = not only.startswith("giao")
     scorer = _Scorer(language, period, is_province, needs_results)
     folders = (path, *others)
-    blocs = [_load(path, language, reports), *(_load(folder, language) for folder in others)]
+    blocs = [
+        _load(path, language, stage, reports),
+        *(_load(folder, language, stage) for folder in others),
+    ]
     years = [
         scorer.standings(folder, bloc, stage, blocs)
         for folder, bloc in zip(folders, blocs, strict=True)
@@ -160,9 +163,13 @@ def templates_command(*, out: Path, replace: bool = False, lang: Lang = None) ->
     return CLEAN
 
 
-def _load(folder: Path, language: Language, reports: Path | None = None) -> Bloc:
+def _load(
+    folder: Path, language: Language, stage: str | None = None, reports: Path | None = None
+) -> Bloc:
     """Load the bloc-year in *folder*, with these *reports* if given, and show its warnings."""
-    with opened(Files.of(folder, reports=reports), language=language) as bloc:
+    with opened(Files.of(folder, reports=reports), language=language, stage=stage) as bloc:
+        if bloc.refusals:  # of other stages, whose points the papers leave out
+            show(bloc.refusals, language, is_scoring=False)
         return bloc
 
 

@@ -133,7 +133,7 @@ def score_command(  # noqa: PLR0913  (each is an option of the command)
     # Classes and awards are needed for a file, and for some printed formats.
     concludes = printed_format.concludes or out is not None
     loaded = inspect_files(files, installed_rules(), concludes=concludes)
-    bloc = scorable_bloc(loaded, language)
+    bloc = scorable_bloc(loaded, language, stage)
     standings = score(bloc, stage=stage, period=period)
     if write_file is not None and loaded.places is not None and period is None:
         # A file of the whole year also gets the warnings on the covenant that only its results reveal.

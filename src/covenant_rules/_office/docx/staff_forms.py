@@ -25,6 +25,7 @@ from covenant_rules._engine.formula.interval import Interval
 from covenant_rules._engine.scoring.cards import scorecard_of
 from covenant_rules._engine.scoring.evidence import evidence_of
 from covenant_rules._engine.scoring.periods import covenant_for_period
+from covenant_rules._engine.scoring.report_checks import withheld_units
 from covenant_rules._engine.scoring.standing import Position, Result, Standings
 from covenant_rules._explain.account.sums import RowKind, exact_sum
 from covenant_rules._explain.results.tables import content_table, ranking_table
@@ -162,10 +163,11 @@ def _period_form(year: Year, bloc: Bloc, unit: str, title: str) -> dict[str, obj
             total = points
     common, *results = contents
     in_table = _alone(year, bloc, unit, SELF) if has_self_score else scored
+    is_blank = has_self_score and unit in withheld_units(bloc, SELF)
     # A person who is not classified has no total, and then gets dashes for its two parts as well.
     return {
         "period": title,
-        "criteria": _common_criteria_table(year, in_table),
+        "criteria": _common_criteria_table(year, in_table, is_blank=is_blank),
         "self_scored": has_self_score,
         "common": _points_text(year, None if total is None else common) or "\t",
         "results": _points_text(year, None if total is None else sum(results, zero)) or "\t",
@@ -174,7 +176,7 @@ def _period_form(year: Year, bloc: Bloc, unit: str, title: str) -> dict[str, obj
     }
 
 
-def _common_criteria_table(year: Year, standings: Standings) -> Markup:
+def _common_criteria_table(year: Year, standings: Standings, *, is_blank: bool) -> Markup:
     """Return the table of the first content. Criteria are numbered from 1 under each heading; other rows are bold."""
     language = year.language
     rows = [Row(["(1)", "(2)", "(3)", "(4)"], centred=True)]  # the form numbers its columns
@@ -191,7 +193,7 @@ def _common_criteria_table(year: Year, standings: Standings) -> Markup:
             year.say("grand_total") if series.kind == RowKind.TOTAL else series.title.in_(language)
         )
         standard = "" if series.standard is None else format_points(series.standard, language)
-        points = _points_text(year, series.cells[0].points)
+        points = "" if is_blank else _points_text(year, series.cells[0].points)
         rows.append(Row([label, title, standard, points], bold=not is_criterion))
     heads = [year.say(key) for key in ("no", "form_criterion", "form_maximum", "form_self")]
     return table(heads, rows, widths=[10, 0, 16, 26], alignments="clcc")

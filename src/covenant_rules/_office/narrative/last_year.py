@@ -20,6 +20,7 @@ from covenant_rules._engine.compiled.baselines import (
     baselines_of,
     same_months_figures,
 )
+from covenant_rules._engine.compiled.bloc import refusals_at
 from covenant_rules._engine.compiled.pairing import pair_measures
 from covenant_rules._engine.compiled.printed_numbers import (
     round_without_crossing,
@@ -329,7 +330,7 @@ def same_months_of(previous: Standings, stage: str) -> Standings | None:
     """Return a year's results for the months that *stage* covers, if it has them."""
     if is_half_year(previous.stage) == is_half_year(stage):
         return previous
-    if find_stage(stage, previous.bloc.stages):
+    if find_stage(stage, previous.bloc.stages) and not refusals_at(previous.bloc, stage):
         return score(previous.bloc, stage=stage)
     return None
 

@@ -46,6 +46,7 @@ from covenant_rules._engine.compiled.titles import (
 )
 from covenant_rules._engine.formula.interval import Interval
 from covenant_rules._engine.model.terms import Rounding
+from covenant_rules._engine.scoring.report_checks import withheld_units
 from covenant_rules._explain.results.standings import (
     interval_text,
     node_names,
@@ -105,8 +106,11 @@ class ReviewWording:
     def notes(self, unit: UnitReview) -> Iterator[Text]:
         """Yield the notes on a unit: where it has no report or is vetoed, then what changed in each step."""
         covenant = self._covenant(unit)
-        for name, status, vetoes in zip(self.names, unit.statuses, unit.vetoes, strict=True):
-            if status is None:
+        views = zip(self.printed_review.views, self.names, unit.statuses, unit.vetoes, strict=True)
+        for view, name, status, vetoes in views:
+            if unit.unit in withheld_units(view.bloc, view.stage):
+                yield review_text("withheld", name)
+            elif status is None:
                 yield review_text("no_report", name)
             if vetoes:
                 yield review_text("veto", line_titles(covenant, vetoes), name)
