@@ -1,6 +1,7 @@
 """Decide which reported per cents have two readings: 0.95 may be 0.95 %, or 95 % written as a fraction.
 
-The figure's column must allow both, and so must the covenant. A sign or a note settles it, which the callers check.
+The figure's column must allow both, and so must the covenant. A sign settles it, which the callers check.
+So does a note, but only in a frame's column of numbers, which cannot hold the sign.
 Less likely fractions only get the warnings of `thresholds.py`.
 """
 
@@ -107,7 +108,8 @@ def _expects_large_percents(
     covenant: Covenant, measure: str, targets: tuple[tuple[tuple[str, str], Fraction], ...]
 ) -> bool:
     for line in covenant.lines:
-        if measure not in line.measures:
+        # The `100` that ends the bands `< 1`, `1 .. 5` and `5 <.. 100` does not say that large rates are expected.
+        if measure not in line.measures or _favours_small_rates(line, measure):
             continue
         thresholds = list(thresholds_of(line, measure, dict(targets)))
         if max(thresholds, default=0) >= HUNDRED / 2:
@@ -115,6 +117,21 @@ def _expects_large_percents(
         if not thresholds and _pays_beyond_half(line, measure):
             return True
     return False
+
+
+def _favours_small_rates(line: Line, measure: str) -> bool:
+    """Say whether a line treats 49 % worse than 0.5 %, as one for overdue files does."""
+    try:
+        at_small, at_large = (
+            range_of(line.formula, {measure: Interval(rate, rate)}).exact
+            for rate in (HALF, HUNDRED / 2 - 1)
+        )
+    except CovenantError:  # the rule takes no such figure
+        return False
+    if at_small is None or at_large is None:
+        return False
+    gives_points = line.effect in (Effect.AWARD, Effect.BONUS)
+    return at_small > at_large if gives_points else at_small < at_large
 
 
 def _pays_beyond_half(line: Line, measure: str) -> bool:

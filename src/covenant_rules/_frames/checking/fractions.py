@@ -25,7 +25,7 @@ from covenant_rules._frames.scores.row_group import POSITION
 
 
 class FractionFinder:
-    """Judges the *columns* that are in doubt. A figure in one of the *noted_rows* means what it says."""
+    """Judges the *columns* that are in doubt. In a column of numbers, a figure in the *noted_rows* is meant as it is."""
 
     def __init__(
         self,
@@ -46,11 +46,14 @@ class FractionFinder:
         covenant = self._registry.bloc.covenant
         for name, column in self._columns.items():
             small = numbers.filter(pl.col(name).is_between(1, GREATEST_FRACTION * scales[name]))
+            holds_only_numbers = chunk[name].dtype.is_numeric()
             cells = chunk[name].gather(small[POSITION]).cast(pl.String)
             rows = chunk.get_column(f"{ROW}:{name}", default=chunk[ROW]).gather(small[POSITION])
             for cell, row, of_unit in zip(cells, rows, small.iter_rows(named=True), strict=True):
                 value = Fraction(of_unit[name], scales[name])
-                is_settled = row in self._noted_rows or has_percent_sign(cell)
+                is_settled = (
+                    row in self._noted_rows if holds_only_numbers else has_percent_sign(cell)
+                )
                 if is_settled or not column.may_be_fraction(value):
                     continue
                 if expects_large_percents(covenant, name, self._registration(of_unit, scales)):
