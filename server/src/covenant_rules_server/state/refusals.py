@@ -37,9 +37,10 @@ def refused_forms(snapshot: Snapshot) -> list[str]:
 
 @cached(MAX_YEARS)
 def refused_decisions(snapshot: Snapshot) -> tuple[cr.Diagnostic, ...]:
-    """Return why ballots or decisions of the meeting are refused, which only the results show."""
+    """Return why violations, ballots or decisions of the meeting are refused, which only the results show."""
     policy = snapshot.rules_with_facts.bloc.awards
-    if snapshot.round.kind == Round.Kind.FINAL and policy and (policy.year.ballots or policy.year.decided):
+    has_facts = policy and (policy.year.ballots or policy.year.decided or policy.year.violations)
+    if snapshot.round.kind == Round.Kind.FINAL and has_facts:
         try:
             cr.conclude(results.standings(snapshot))
         except cr.SpecError as error:

@@ -39,7 +39,6 @@ OVERLAPPING_GROUPS = "W670"
 ONLY_OF_UNITS = "E672"
 ONLY_OF_PEOPLE = "E673"
 UNNAMED_VIOLATION = "W674"
-MAY_BE_NO_VIOLATION = "E674"
 MORE_VOTES_THAN_PAPERS = "E675"
 UNKNOWN_EARLIER_AWARD = "W489"
 SKIPS_TERMS = "W685"
@@ -121,7 +120,7 @@ def real_violations(
     """Yield the entries that are violations, and report those whose kind is not among the kinds that conditions name.
 
     An entry that only says "none" is left out. An unknown kind is an error, unless a condition asks for `any`
-    violation. It is then refused if it may say that there was no violation, and gets one warning if it may be misspelt.
+    violation. It then gets one warning if it may be misspelt; `conclude` refuses one that may deny a violation.
     """
     kinds = sorted(set(named_kinds) - {ANY})
     keys = set(map(violation_key, kinds))
@@ -135,9 +134,7 @@ def real_violations(
             if ANY not in named_kinds:
                 what = word("files.what_violation")
                 problems.add_unknown_name(UNKNOWN_NAME, path, name=kind, names=kinds, what=what)
-            elif may_deny_a_violation(kind):
-                problems.add(MAY_BE_NO_VIOLATION, path, kind=kind, who=violation.unit)
-            elif kinds and kind not in warned:
+            elif kinds and kind not in warned and not may_deny_a_violation(kind):
                 warned.add(kind)
                 nearest = did_you_mean(id_of(kind), kinds)
                 problems.add(
@@ -200,7 +197,10 @@ def check_class_conditions(
 
 def check_decisions(bloc: Bloc, policy: Policy, problems: Problems) -> None:
     """Conclude the year, to report decisions without effect and surprising outcomes."""
-    has_inputs = bloc.reports or bloc.links.figures or policy.year.decided or policy.year.ballots
+    year = policy.year
+    has_inputs = (
+        bloc.reports or bloc.links.figures or year.decided or year.ballots or year.violations
+    )
     if not has_inputs:
         return
     if bloc.stages and bloc.deciding_stage is None:  # it is open which stage's reports count

@@ -32,6 +32,7 @@ from covenant_rules._engine.awards.ungrouped import (
     candidates_alone_without_group,
     gives_a_group_of_one_no_place,
 )
+from covenant_rules._engine.awards.violations import may_deny_a_violation, violation_key
 from covenant_rules._engine.formula.table import Band
 from covenant_rules._engine.model.conditions import (
     ANY,
@@ -47,6 +48,7 @@ from covenant_rules._engine.model.policy import ALL, LOST, AwardRule, ClassRule,
 from covenant_rules._engine.scoring.standing import Standings
 
 ALONE_WITHOUT_GROUP = "E615"
+MAY_BE_NO_VIOLATION = "E674"
 PROPOSED_IN_VAIN = "E676"
 DECIDED_IN_VAIN = "E680"
 CLASS_OVER_VETO = "E681"
@@ -69,6 +71,7 @@ def verdict_refusals(
     """Yield an error for each candidate, decision, election or ballot that the *verdicts* of a year pass over."""
     outcome = _Outcome(policy, standings, verdicts)
     yield from _forgotten_in_groups(outcome)
+    yield from _denied_violations(policy)
     # A period that is scored alone has no awards of its own, and the year's decisions need not fit it.
     # Nor need an earlier stage: the tie that a decision breaks may not exist yet.
     is_deciding = standings.bloc.deciding_stage in (None, standings.stage)
@@ -80,6 +83,25 @@ def verdict_refusals(
     if not is_half_year(standings.stage):
         yield from _void_elections(outcome)
         yield from _ignored_ballots(outcome)
+
+
+def _denied_violations(policy: Policy) -> Iterator[Located]:
+    """Refuse each violation that may say there was none, unless a condition names that very kind."""
+    denials = [each for each in policy.year.violations or () if may_deny_a_violation(each.kind)]
+    if not denials:
+        return
+    rules = (*policy.decisions, *policy.vetoes, *policy.unclassified, *policy.conditions)
+    conditions = (inner for rule in rules for inner in walk_condition(AllOf(tuple(rule.when))))
+    named_kinds = {
+        violation_key(name)
+        for condition in conditions
+        if isinstance(condition, Marked) and condition.what == "violation"
+        for name in condition.names
+    }
+    for denial in denials:
+        if violation_key(denial.kind) not in named_kinds:
+            refusal = diagnostic(MAY_BE_NO_VIOLATION, kind=denial.kind, who=denial.unit)
+            yield ("facts", "violations"), refusal
 
 
 def verdict_warnings(

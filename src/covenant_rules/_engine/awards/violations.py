@@ -12,6 +12,13 @@ from covenant_rules._common.semantics import undone
 _NONE = r"|0|false|none|nil|no(-violations?)?|(khong|ko|chua)(-co)?(-gi|-vi-pham(-gi|-nao)?)?"
 # Matched with their accents, since `nợ` (debt), `nổ` (explosion) and `khống` (falsified) deny nothing.
 _DENIAL = r"\W*(không|khong|ko|chưa|chua|no|not)[\W_]+\w"
+# Matched against an id: words for a fault, for its penalty, and for finding one or not knowing of one.
+_ABOUT_VIOLATIONS = (
+    r"\b(vi-pham|sai-pham|sai-sot|khuyet-diem|(co|mac|pham)-loi|van-de|truong-hop|vu-viec|khieu-nai|to-cao"
+    r"|k[iy]-luat|xu-phat|(khong|ko|chua)(-tung|-he)?-(bi|ro|ai|thay|ap-dung)\b"
+    r"|phat-hien|phat-sinh|xay-ra|ghi-nhan|xac-dinh|ket-luan|co-thong-tin"
+    r"|violat|breach|offen[cs]e|disciplin|sanction|issue|incident|case|finding|found|detected|applicable|known)"
+)
 _OTHER_WORD = r"\W*(?!không|chưa)[a-z]*[^\W\x00-\x7f]"
 
 
@@ -36,8 +43,12 @@ def means_no_violation(kind: str) -> bool:
 
 
 def may_deny_a_violation(kind: str) -> bool:
-    """Say whether *kind* begins with a "no" or "not", and so may mean that there was no violation.
+    """Say whether *kind* begins with a "no" or "not" and speaks of violations, so that it may mean there was none.
 
-    "Không phát hiện vi phạm" (none found) does, but "không nộp báo cáo" (no report sent) is a violation.
+    >>> may_deny_a_violation("Không phát hiện vi phạm")  # none was found
+    True
+    >>> may_deny_a_violation("Không nộp báo cáo")  # no report was sent
+    False
     """
-    return bool(re.match(_DENIAL, normalise(kind).casefold()))
+    is_denial = re.match(_DENIAL, normalise(kind).casefold())
+    return bool(is_denial and re.search(_ABOUT_VIOLATIONS, id_of(kind)))
