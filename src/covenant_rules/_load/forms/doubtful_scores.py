@@ -130,7 +130,11 @@ def fit_standard(
     # Points for each case have no fixed worth, so such rows cannot exceed the standard.
     amounts = [worth[row] for row in scored if not says("per", row.text)]
     is_one_level = len(scored) == 1
-    are_parts = all(amounts) and sum(amounts) <= criterion.points
+    # A row that prints the whole standard is the best level. Parts must make up the standard without it.
+    best_levels = [row for row in levels if row.points == criterion.points]
+    most_of_parts = most - sum(worth[row] for row in best_levels)
+    parts_reach_standard = max(most_of_parts, round(most_of_parts, 1)) >= criterion.points
+    are_parts = parts_reach_standard and all(amounts) and sum(amounts) <= criterion.points
     return reach_standard and (is_one_level or are_parts)
 
 

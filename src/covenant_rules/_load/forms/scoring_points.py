@@ -47,7 +47,13 @@ from covenant_rules._load.scoring_tables.header import Hint
 from covenant_rules._load.scoring_tables.printed import match_points, parse_figure
 from covenant_rules._load.scoring_tables.rows import PrintedRow
 from covenant_rules._load.scoring_tables.table import ScoringTable
-from covenant_rules._load.tabular.cells import NOT_APPLICABLE, STATED, Cell, Origin
+from covenant_rules._load.tabular.cells import (
+    NOT_APPLICABLE,
+    ROUNDING_OF_SUMS,
+    STATED,
+    Cell,
+    Origin,
+)
 from covenant_rules._load.tabular.values import parse_points
 
 UNKNOWN_ROW = "E955"
@@ -400,8 +406,11 @@ class ColumnReader:
         if sign == _LEVEL:
             return row.points_text.startswith("+")
         printed = printed_signs(row)
-        # A plain amount in the list under “Điểm trừ” (penalties) has the sign of that heading.
-        is_listed = not printed and prints_plain_amount(row) and self.list_signs.get(row) == sign
+        # A row in the list under “Điểm trừ” (penalties) has the sign of that heading, if it prints a plain amount or
+        # the unit wrote the minus. With neither, it may be a part that follows the list.
+        has_minus = _bare_number(self._text(row)).startswith("-")
+        is_in_list = not printed and self.list_signs.get(row) == sign
+        is_listed = is_in_list and (prints_plain_amount(row) or has_minus)
         return not (sign in printed or is_listed)
 
     def _check_levels(self, node: Node, criterion: Criterion) -> None:
@@ -522,7 +531,9 @@ class ColumnReader:
         decimals = min(self.covenant.rounding.decimals, USUAL_DECIMALS)
         tolerance = Fraction(1, 2 * 10**decimals)
         agreeing = [total for total in sums if abs(abs(printed) - abs(total)) <= tolerance]
-        if not agreeing:
+        # A sum such as 94.8 for 94.75 is no mistake, but too rough to confirm a doubtful row.
+        is_rounded = any(abs(abs(printed) - abs(total)) <= ROUNDING_OF_SUMS for total in sums)
+        if not (agreeing or is_rounded):
             title = f"{row.label.number} {row.title[:80]}".strip()
             self._refuse(ADDED_WRONGLY, row, nodes, title=title, printed=printed, sum=sums[0])
         return agreeing

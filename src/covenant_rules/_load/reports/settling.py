@@ -42,7 +42,13 @@ from covenant_rules._load.reports.covers import POINTS, Key, rows_over
 from covenant_rules._load.reports.entry_index import EntryIndex
 from covenant_rules._load.reports.history import Entries, History, with_entries
 from covenant_rules._load.reports.levelling import check_levelling
-from covenant_rules._load.tabular.cells import AGREED, NOT_APPLICABLE, STATED, WAIVER
+from covenant_rules._load.tabular.cells import (
+    AGREED,
+    NOT_APPLICABLE,
+    ROUNDING_OF_SUMS,
+    STATED,
+    WAIVER,
+)
 
 COLLISION = "E508"
 OTHER_POST = "E509"
@@ -271,6 +277,8 @@ class _Settler:
         has_meeting = year.prefix == STATED and any(Key.of(k).prefix == AGREED for k in remaining)
         if has_meeting or self.ages[latest] > self.ages[key]:
             self._overrule(key, by=latest)
+        elif self._is_rounded_sum(key):
+            self._remove(key)
         else:
             self._refuse(latest, key, at=key, help_key="mean")
 
@@ -402,8 +410,7 @@ class _Settler:
         # Where a waiver or an exemption disagrees, all points beside it do too, and are not to blame.
         for other in sorted(colliding, key=lambda other: Key.of(other).prefix in POINTS):
             if self._rank(other) == self._rank(key):
-                if not self._is_impossible(key):  # which has an error of its own
-                    self._refuse(key, other, at=key, help_key="same_stage")
+                self._settle_within_stage(key, other)
                 return
         for other in colliding:
             # An overruled waiver still tells how much of the points is a bonus or a penalty. So it stays, unless the
@@ -411,6 +418,28 @@ class _Settler:
             is_kept = self.history.is_stored or self._is_impossible(key)
             if Key.of(other).prefix != WAIVER or not is_kept:
                 self._overrule(other, by=key, periods=[parts.period] if parts.period else None)
+
+    def _settle_within_stage(self, key: str, other: str) -> None:
+        """Refuse points that disagree with an *other* entry of their own stage, unless they are only rounded."""
+        if self._is_rounded_sum(key):
+            self._remove(key)
+            return
+        if self._is_impossible(key):  # which has an error of its own
+            return
+        total = self._under(key, as_counted).exact
+        if Key.of(other).prefix in POINTS and total is not None:
+            numbers = {"written": self.entries[key], "sum": total}
+            self._refuse(key, other, at=key, help_key="sum", **numbers)
+        else:
+            self._refuse(key, other, at=key, help_key="same_stage")
+
+    def _is_rounded_sum(self, key: str) -> bool:
+        """Say whether points are what lies under them, but for a writer's rounding, as 94.8 is of 94.75."""
+        total = self._under(key, as_counted).exact
+        # In old records, such points counted as they were written.
+        if total is None or undone("rounded-sum-is-no-score"):
+            return False
+        return abs(self.entries[key] - total) <= ROUNDING_OF_SUMS
 
     def _confirms(self, key: str, assumption: Assumption) -> bool:
         """Say whether points equal what lies under them, as 8.33 does the mean of 8, 8 and 9."""
@@ -686,7 +715,9 @@ class _Settler:
                 self._remove(each)
         self.result.overruled.setdefault(key, by)
 
-    def _refuse(self, cover: str, covered: str, *, at: str, help_key: str) -> None:
+    def _refuse(
+        self, cover: str, covered: str, *, at: str, help_key: str, **numbers: Fraction
+    ) -> None:
         cover, covered, at = (self.result.narrowed.get(key, key) for key in (cover, covered, at))
         error = diagnostic(
             COLLISION,
@@ -694,6 +725,9 @@ class _Settler:
             row=cover,
             covered=covered,
             own_help=word(f"entered.{help_key}_help"),
+            related=(),
+            suggestion=None,
+            **numbers,
         )
         self.result.refusals.append((error, [at, cover if at == covered else covered]))
 

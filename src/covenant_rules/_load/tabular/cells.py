@@ -29,6 +29,7 @@ DEFAULT_STAGE = "final"
 MAX_PLAIN_NUMBER = 10**13  # with two decimals, the 15 digits that a float is read by
 LARGEST_CELL = 10_000  # characters
 MAX_STAGES = 60  # a year has as many weeks; each is compared with all others
+ROUNDING_OF_SUMS = Fraction(1, 20)  # how far a sum that is written with one decimal may be off
 EVIDENCE_PREFIX = "Căn cứ: "
 
 
