@@ -14,6 +14,7 @@ from collections.abc import Collection, Sequence
 from attrs import evolve, frozen
 
 from covenant_rules._common.language import fold_for_search, id_of
+from covenant_rules._common.names import clean_name
 from covenant_rules._common.semantics import undone
 from covenant_rules._common.stages import usual_stage
 from covenant_rules._load.scoring_tables.header import Hint, hint_of, without_lookalikes
@@ -55,6 +56,9 @@ _SCORER = re.compile(
 # The start of an office's name: "Phòng Kế hoạch" (planning office), but not "Số liệu" or "Số lượng" (figures).
 _OFFICE = re.compile(
     r"(xa|phuong|thi tran|huyen|tinh|(van )?phong|so|ban|truong|ubnd|trung tam|chi cuc) (?!l[iu])"
+)
+_OFFICE_WITH_ACCENTS = re.compile(
+    r"(xã|phường|thị trấn|huyện|tỉnh|(văn )?phòng|sở|trường|trung tâm|chi cục) "
 )
 # "Số điểm" (points), "Bản thân" (oneself) and "Trưởng phòng" (head of office) begin like one without diacritics.
 _LIKE_AN_OFFICE = re.compile(r"so diem|ban than|truong (phong|ban|khoa)")
@@ -181,7 +185,13 @@ def _names_self_scores(texts: Sequence[str]) -> bool:
 
 def _names_office(texts: Sequence[str]) -> bool:
     """Say whether a header names an office: "Xã An Bình (tự chấm)", but not "Số điểm tự chấm"."""
-    words = fold_for_search(" ".join(texts))
+    header = clean_name(" ".join(texts)).casefold()
+    if _OFFICE_WITH_ACCENTS.match(header):
+        return True
+    # Accents on its first word tell "Trưởng" (head) from "Trường" (school).
+    if not header.partition(" ")[0].isascii():
+        return False
+    words = fold_for_search(header)
     return bool(_OFFICE.match(words)) and not _LIKE_AN_OFFICE.match(words)
 
 

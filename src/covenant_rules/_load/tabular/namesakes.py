@@ -10,8 +10,9 @@ from typing import NamedTuple
 from covenant_rules._common.diagnostics import Diagnostic, diagnostic
 from covenant_rules._common.names import clean_name, name_key
 from covenant_rules._common.semantics import undone
+from covenant_rules._common.stages import stage_key
 from covenant_rules._load.tabular.cells import TASK, Cell, PlainRows, expand_bundles
-from covenant_rules._load.tabular.grid import Grid
+from covenant_rules._load.tabular.grid import Grid, cell_text
 from covenant_rules._load.tabular.identity import identity_key, name_with_code
 from covenant_rules._load.tabular.vocabulary import Vocabulary
 
@@ -68,7 +69,9 @@ def _told_apart(
             continue
         names = _names_with_codes({each: cells_of[each] for each in of_name}, vocabulary)
         new_names |= names
-        if not names and (pair := _differing_pair(of_name)):
+        if names or _has_moved(of_name, cells_of, vocabulary):
+            continue
+        if pair := _differing_pair(of_name):
             first, second = pair
             problems.append(
                 diagnostic(
@@ -84,6 +87,26 @@ def _told_apart(
             )
     for person, cell in zip(people, cells, strict=True):
         yield cell._replace(unit=new_names[person]) if person in new_names else cell
+
+
+def _has_moved(
+    people: Sequence[_Person], cells_of: Mapping[_Person, Sequence[Cell]], vocabulary: Vocabulary
+) -> bool:
+    """Say whether some *people* of one name are the one registered person, who changed office.
+
+    They are if no row has a code, and no two offices report at one stage for the same period.
+    """
+    if not vocabulary.unit(people[0].name) or any(identity_key(each.code) for each in people):
+        return False
+    office_at: dict[tuple[str, str], str] = {}
+    for person in people:
+        if office := identity_key(person.office):
+            for cell in expand_bundles(cells_of[person]):
+                stage_and_period = (stage_key(cell.stage), cell.measure.partition("@")[2])
+                is_filled = cell.origin.lists_tasks or cell_text(cell.value)
+                if is_filled and office_at.setdefault(stage_and_period, office) != office:
+                    return False
+    return True
 
 
 def _person(cell: Cell) -> _Person:
