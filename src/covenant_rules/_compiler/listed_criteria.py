@@ -138,18 +138,18 @@ def covenant_of(  # noqa: PLR0913  (the terms of a covenant)
             contents.append(evolve(content, criteria=_declare_figures(content.criteria, declarer)))
         top_criteria = [criterion for content in contents for criterion in content.criteria]
         refuse_inherited_figures(_nested(top_criteria), declared, declarer)
-        require_below(_nested(top_criteria))
+        require_below(contents)
         return marked_as_new(declarer.covenant(title, contents, {"combine": combine, **terms}))
 
     listed = _declare_figures(listed, declarer)
     refuse_inherited_figures(_nested(listed), declared, declarer)
-    require_below(_nested(listed))
     points = _standard_points(listed, combine)
     if posts and isinstance(posts, Mapping) and combine in (None, Combine.SUM):
         points = _points_of_fullest_post(listed, posts)
     content = model.Content(
         _content_id(listed), word("ledger.all_criteria"), points, listed, combine
     )
+    require_below([content])
     return marked_as_new(declarer.covenant(title, [content], terms))
 
 

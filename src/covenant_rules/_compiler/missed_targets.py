@@ -5,9 +5,9 @@ Files and stored covenants may leave it out, since their signed text printed the
 
 from __future__ import annotations
 
-from collections.abc import Iterable, Mapping
+from collections.abc import Iterable, Iterator, Mapping
 
-from covenant_rules._common.diagnostics import SpecError, diagnostic
+from covenant_rules._common.diagnostics import Diagnostic, Span, SpecError, diagnostic
 from covenant_rules._compiler.documents.problems import Problems
 from covenant_rules._engine.compiled.covenant import Covenant
 from covenant_rules._engine.model import covenant as shapes
@@ -27,15 +27,24 @@ def is_new(given: object) -> bool:
     return isinstance(given, shapes.Covenant) and given._is_new  # noqa: SLF001
 
 
-def require_below(criteria: Iterable[shapes.Criterion]) -> None:
-    """Raise an error for each of *criteria* that scores an own indicator against a target, without `below`."""
+def require_below(contents: Iterable[shapes.Content]) -> None:
+    """Raise an error for each criterion that scores an own indicator against a target, without `below`."""
     errors = [
-        diagnostic(MISS_NOT_SAID, criterion=criterion.id)
-        for criterion in criteria
-        if criterion.points and TARGET in (criterion.with_ or ()) and _lacks_below(criterion, {})
+        error
+        for position, content in enumerate(contents)
+        for error in _errors_under(content.criteria, f"contents[{position}]")
     ]
     if errors:
         raise SpecError(errors)
+
+
+def _errors_under(criteria: Iterable[shapes.Criterion], parent_path: str) -> Iterator[Diagnostic]:
+    for position, criterion in enumerate(criteria):
+        path = f"{parent_path}.criteria[{position}]"
+        if criterion.points and TARGET in (criterion.with_ or ()) and _lacks_below(criterion, {}):
+            at = Span("covenant", 1, 1, path=f"{path}.with.below")
+            yield diagnostic(MISS_NOT_SAID, at, criterion=criterion.id)
+        yield from _errors_under(criterion.criteria or (), path)
 
 
 def check_below_in_slots(
