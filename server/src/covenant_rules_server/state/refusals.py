@@ -39,8 +39,10 @@ def refused_forms(snapshot: Snapshot) -> list[str]:
 def refused_decisions(snapshot: Snapshot) -> tuple[cr.Diagnostic, ...]:
     """Return why violations, ballots or decisions of the meeting are refused, which only the results show."""
     policy = snapshot.rules_with_facts.bloc.awards
-    has_facts = policy and (policy.year.ballots or policy.year.decided or policy.year.violations)
-    if snapshot.round.kind == Round.Kind.FINAL and has_facts:
+    kind = snapshot.round.kind
+    has_decisions = policy and kind == Round.Kind.FINAL and (policy.year.ballots or policy.year.decided)
+    has_violations = policy and kind != Round.Kind.TARGETS and policy.year.violations
+    if has_decisions or has_violations:
         try:
             cr.conclude(results.standings(snapshot))
         except cr.SpecError as error:

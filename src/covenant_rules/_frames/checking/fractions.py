@@ -25,7 +25,7 @@ from covenant_rules._frames.scores.row_group import POSITION
 
 
 class FractionFinder:
-    """Judges the *columns* that are in doubt. In a column of numbers, a figure in the *noted_rows* is meant as it is."""
+    """Judges the *columns* that are in doubt. In a column of numbers, a figure in *noted_rows* is as meant."""
 
     def __init__(
         self,

@@ -58,7 +58,7 @@ _OFFICE = re.compile(
     r"(xa|phuong|thi tran|huyen|tinh|(van )?phong|so|ban|truong|ubnd|trung tam|chi cuc) (?!l[iu])"
 )
 _OFFICE_WITH_ACCENTS = re.compile(
-    r"(xã|phường|thị trấn|huyện|tỉnh|(văn )?phòng|sở|trường|trung tâm|chi cục) "
+    r"(bản(?! thân)|xã|phường|thị trấn|huyện|tỉnh|(văn )?phòng|sở|trường|trung tâm|chi cục) "
 )
 # "Số điểm" (points), "Bản thân" (oneself) and "Trưởng phòng" (head of office) begin like one without diacritics.
 _LIKE_AN_OFFICE = re.compile(r"so diem|ban than|truong (phong|ban|khoa)")
