@@ -158,9 +158,10 @@ CASES = {
     ),
     "E651 some of none": lambda: (ratio(3, 0), (ratio(3, 4), [75]), (ratio(3, 0, capped=True), [100])),
     "E674 none or a violation": lambda: (
-        violated("không nộp báo cáo"),
+        violated("không xử lý vi phạm, để kéo dài"),
         (violated("none"), ["a", "b", "c"]),
-        (violated("không nộp báo cáo", ["any", "không nộp báo cáo"]), ["b", "c"]),
+        (violated("Vi phạm do không xử lý vi phạm, để kéo dài"), ["b", "c"]),
+        (violated("không xử lý vi phạm", ["any", "không xử lý vi phạm"]), ["b", "c"]),
     ),
     "E676 proposal": lambda: (
         flag(quota=ONE, proposed={"flag": ["b"]}),
@@ -261,6 +262,25 @@ def test_a_violation_that_begins_like_a_denial_without_its_accents_counts(kind):
     assert result_of(cr.load(**violated(kind))) == ["b", "c"]
 
 
+@pytest.mark.parametrize(
+    "kind",
+    ["Không nộp báo cáo", "Chưa hoàn thành nhiệm vụ", "khong co ke hoach", "Không biên soạn tài liệu", "No report"],
+)
+def test_something_left_undone_is_a_violation(kind):
+    assert result_of(cr.load(**violated(kind))) == ["b", "c"]
+
+
+@pytest.mark.parametrize(
+    "kind", ["Không phát hiện vi phạm", "Chưa bị nhắc nhở", "Không có sai sót", "không có trường hợp nào", "Not found"]
+)
+def test_words_that_deny_a_violation_withhold_the_awards_but_not_the_ranks(kind):
+    standings = cr.score(cr.load(**violated(kind)))
+
+    assert [result.total for result in standings] == [95, 91, 60]
+    with pytest.raises(cr.SpecError, match="E674"):
+        cr.conclude(standings)
+
+
 def test_a_ballot_that_more_pass_than_there_are_places_is_refused_only_if_its_order_differs():
     assert result_of(cr.load(**voted(ONE, a=8, b=6))) == ["a"]
     assert result_of(cr.load(**voted(ONE, a=7, b=7))) == ["a"]
@@ -319,6 +339,9 @@ def test_an_own_indicator_of_a_program_says_what_a_miss_earns():
         with pytest.raises(cr.SpecError, match="E308"):
             cr.load(**write())
         assert [result_of(cr.load(**write(below=below))) for below in ("nothing", "proportion")] == [[0], [75]]
+    with pytest.raises(cr.SpecError) as caught:
+        criterion()
+    assert caught.value.diagnostics[0].span.path == "contents[0].criteria[0].with.below"
     assert result_of(cr.load(**slot({"below": "proportion"}))) == [75]
 
     stored = definition(opened(cr.load, **slot()))

@@ -12,7 +12,7 @@ from covenant_rules_server.state.caching import clear_caches
 
 from ..addresses import address, routes
 from ..meeting import facts_of
-from ..people import UNITS, Bloc, edit
+from ..people import UNITS, Bloc, edit, upload
 from ..slot_years import set_rule, year_with_slots
 
 pytestmark = pytest.mark.slow
@@ -281,6 +281,27 @@ def test_a_figure_in_a_gap_that_the_appraiser_replaces_stays_in_the_record(datab
 
     bloc.enter("@appraiser").fill("xa-a", {"rate": "88"}, "đếm lại")
 
+    assert bloc.total("xa-a", "self") is None
     head.approve(*UNITS)
     assert "Xã A 74,00" in head.publish().text
     assert [values["rate"] for values in recorded_values("xa-a").values()] == [89.5, 88]
+
+
+SLIPPED = "unit,stage,rate,trees,plan\nxa-a,self,0.9,1500,yes\nxa-a,appraised,80,1500,yes\n"
+
+
+def test_a_folder_is_taken_without_its_refused_self_score(database, folder):
+    (folder / "reports.csv").write_text(SLIPPED, "utf-8")
+
+    bloc = Bloc.from_folder(folder)
+
+    assert "E530" in bloc.notices
+    assert (bloc.total("xa-a"), bloc.total("xa-a", "self")) == (90, None)
+
+
+def test_a_slip_in_an_uploaded_self_score_stops_the_unit_but_not_its_appraiser(bloc):
+    def page_after_upload(member):
+        return bloc.enter(member).post("units/xa-a/upload", {"report": upload("a.csv", SLIPPED)}).text
+
+    assert "Đã điền 1 mục" in page_after_upload("@appraiser")
+    assert "Đã điền" not in page_after_upload("xa-a")

@@ -150,10 +150,6 @@ def test_spoilt_papers_count_for_nobody_and_seats_span_the_blocs(policy, winners
         (election("spoilt: 1, votes: {a: 6, b: 1}"), ["E675"]),
         (election("spoilt: 2, votes: {a: 6}"), ["E883"]),
         (election("spoilt: 8, votes: {a: 0}"), ["E883"]),
-        (
-            flag("{violation: any}", facts="violations: [{unit: a, kind: không phát hiện}, {unit: b, kind: trễ}]"),
-            ["E674"],
-        ),
         (flag(quota=f"{ONE_PLACE}, except_groups: [g]", facts="groups: {g: []}"), ["E256"]),
         (flag() + "unclassified: [{id: new, title: N, when: []}]", ["E256"]),
         (CLASSES + "unclassified: [{id: new, title: N, when: [{class: good}]}]", ["E872"]),

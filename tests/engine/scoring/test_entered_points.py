@@ -12,6 +12,7 @@ from tests.engine.scoring.outcomes import outcome
 from tests.engine.scoring.years import CORE, COUNT, OF_BEST, PERCENT, TWO_MONTHS, covenant, criterion, parts, score
 
 import covenant_rules as cr
+from covenant_rules import model as m
 from covenant_rules._office.cli import run
 
 RATE = {"award": "core.percentage", "from": {"value": "rate"}}
@@ -541,3 +542,25 @@ def test_a_reported_amount_that_a_limit_may_hide_counts_as_reported(kind, terms,
 )
 def test_a_limit_that_hides_nothing_is_quiet(terms, rows, expected):
     assert outcome(terms, rows) == expected
+
+
+def with_subtotal(written):
+    criteria = [m.Criterion(name, name, points, rule="core.percentage") for name, points in (("a", 60), ("b", 40))]
+    terms = cr.covenant_of("Year", [m.Content("1", "Tasks", 100, criteria)])
+    return terms, {"unit": "x", "points:a": "56.5", "points:b": "38.25", "points:1": written}
+
+
+@pytest.mark.parametrize("written", ["94.8", "94.7"])
+def test_a_rounded_subtotal_gives_way_to_its_rows(written):
+    terms, row = with_subtotal(written)
+
+    assert cr.score(cr.load(terms, reports=[row]))["x"].total == 94.75
+    assert cr.score(cr.load(terms), {key: [value] for key, value in row.items()}).table["total"][0] == 94.75
+
+
+def test_a_wrong_subtotal_is_told_with_both_numbers():
+    terms, row = with_subtotal("94.9")
+
+    (error,) = (problem for problem in cr.check(terms, reports=[row]) if problem.severity == "error")
+    assert error.code == "E508"
+    assert all(number in error.message("en") for number in ("94.9", "94.75"))

@@ -56,6 +56,7 @@ def points_and_warned_lines(bloc):
         ("a|Điểm thưởng về thành tích|+6|2;-|Mô hình mới|2|;-|Xong trước hạn|3|", 2, 4),
         ("a|Loại tốt|10|;b|Loại khá|6|6;c|Điểm trừ về báo cáo||;-|Nộp chậm||1", 6 + 1, 7),
         ("a|Loại tốt|10|;b|Loại khá|6|6;c|Điểm trừ về báo cáo||;-|Nộp chậm|5|1", 6 + 1, 7),
+        ("-|Loại tốt|10|;-|Loại khá|7|7;-|Điểm trừ về tiến độ||;-|Thiếu hồ sơ|2|2", 7 + 2, 7),
     ],
 )
 def test_a_doubtful_score_is_refused(load, details, points, line):
@@ -159,3 +160,20 @@ def test_drawn_tables_are_right_or_named(load, has_sums):
     assert outcomes["wrong in silence"] == 0, outcomes
     assert outcomes["warned in vain"] <= len(fillings) // (50 if has_sums else 5), outcomes
     assert outcomes["right"] >= len(fillings) * 3 // 5, outcomes
+
+
+def test_a_minus_under_a_heading_of_penalties_needs_no_sum(load):
+    details = "*|Trừ điểm như sau:||;-|Thiếu hồ sơ||-2;-|Nộp chậm||–1"
+
+    assert points_and_warned_lines(load(table(details))) == (10 - 2 - 1, [])
+
+
+@pytest.mark.parametrize(("total", "lines"), [("98,8", []), ("98,7", []), ("98,9", [8]), ("99", [8])])
+def test_a_sum_may_be_rounded_to_one_decimal(load, total, lines):
+    bloc = load(table("a|Có kế hoạch|6|5,5;b|Có sơ kết|4|3,25", total=total))
+
+    assert points_and_warned_lines(bloc) == (8.75, lines)
+
+
+def test_a_rounded_sum_confirms_no_doubtful_row(load):
+    assert points_and_warned_lines(load(table("-|Nộp chậm|2|1,75", total="91,8"))) == (1.75, [4])

@@ -683,6 +683,15 @@ def test_names_beside_self_scores_are_units_or_refused(load, caption, columns, i
     assert is_refused or totals(bloc) == {"Xã An Hòa": 37, "Xã Tân Bình": 37}
 
 
+@pytest.mark.parametrize("head", ["Trưởng đoàn", "TRƯỞNG BỘ PHẬN", "Trưởng trạm", "Truong phong"])
+def test_a_head_among_a_persons_appraisers_is_no_school(load, head):
+    columns = (f"Tự chấm|{OWN}", f"{head}|{APPRAISED}", f"Giám đốc|{APPRAISED}")
+    bloc = load({"khoi.csv": as_csv([[PERSONS_NAME], *filled(*columns)])})
+
+    assert "E954" not in {warning.code for warning in bloc.warnings}
+    assert (len(bloc.registrations), bloc.stages) == (1, ("self",))
+
+
 @pytest.mark.parametrize("name", ["TÂN TRỤ", "Trù Sơn", "Diêm Điền"])
 @pytest.mark.parametrize("is_registered", [False, True])
 def test_a_unit_whose_name_resembles_a_header_keeps_its_column(load, name, is_registered):

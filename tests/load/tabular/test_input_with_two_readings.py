@@ -126,9 +126,46 @@ def test_a_small_rate_with_one_reading_is_scored(plan, columns):
     assert cr.score(cr.load(covenant(plan=plan)), frame).table["total"][0] == meant
 
 
-def test_a_note_turns_the_refusal_of_a_small_rate_into_a_warning():
-    bloc = cr.load(covenant(), reports=[{"unit": AN, "thu": 0, "rate": 0.8, "note": "đã kiểm tra"}])
-    assert "W503" in [warning.code for warning in bloc.warnings]
+@pytest.mark.parametrize("others", [1, 3000])
+@pytest.mark.parametrize("is_long", [False, True])
+def test_a_note_stands_for_the_sign_only_in_a_column_of_numbers(others, is_long, tmp_path):
+    units = [AN, *(f"u{number}" for number in range(others))]
+    frame = pl.DataFrame({"unit": units, "thu": 0.0, "rate": [0.8, *[85.0] * others], "note": "BC số 12"})
+    if is_long:
+        frame = frame.unpivot(index=["unit", "note"], variable_name="measure")
+    as_text, data = frame.cast(pl.String), frame.write_csv().encode()
+
+    assert totals(frame)[AN] == earned(0, "0.8")
+    assert not cr.score(cr.load(covenant()), frame).bad
+    for reports in (frame.to_dicts(), as_text, data):
+        with pytest.raises(cr.SpecError, match="E530"):
+            totals(reports)
+    assert [cell.found.code for cell in cr.score(cr.load(covenant()), as_text).bad] == ["E530"]
+    assert "E530" in batch_of(data, tmp_path)[1]
+
+
+@pytest.mark.parametrize(
+    ("effect", "rule", "evidence", "settings", "points"),
+    [
+        ("award", "core.banded", "value", {"table": {"< 1": 10, "1 .. 5": 7, "5 <.. 100": 0}}, 10),
+        ("award", "core.banded", "value", {"table": {"< 1": 10, "1 ..< 50": 7, ">= 50": 0}}, 10),
+        ("award", "core.scaled", "actual", {"worst": 100, "best": 0}, Fraction("9.92")),
+        ("penalty", "core.banded", "value", {"table": {"< 1": 0, "1 .. 5": 3, "5 <.. 100": 10}}, 10),
+        ("award", "core.banded", "value", {"table": {"< 20": 0, "20 ..< 90": 5, ">= 90": 10}}, None),
+        ("award", "core.target_met", "actual", {"target": 60, "better": "lower"}, None),
+    ],
+)
+def test_a_small_rate_is_in_no_doubt_where_small_is_good(effect, rule, evidence, settings, points):
+    line = cr.model.Line(**{effect: rule}, with_=settings, from_={evidence: "x"})
+    lines = [line] if effect == "award" else [cr.model.Line(award="core.full"), line]
+    measures = {"x": cr.model.Measure("Quá hạn", "percent", low=0, high=100, decimals=2)}
+    terms = cr.covenant_of("Rate", [cr.Criterion("1", "Hồ sơ", 10, lines=lines)], measures=measures)
+
+    scores = cr.score(cr.load(terms), {"unit": [AN], "x": [0.8]})
+    if points is None:
+        assert [cell.found.code for cell in scores.bad] == ["E530"]
+    else:
+        assert scores.table["total"][0] == totals([{"unit": AN, "x": 0.8}], terms)[AN] == points
 
 
 def test_the_target_of_its_own_row_shows_the_scale_of_a_rate():

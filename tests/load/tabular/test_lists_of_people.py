@@ -127,3 +127,24 @@ def test_a_column_without_a_header_is_joined_only_to_names_that_are_not_register
 
     assert totals(data, registrations=people) == {AN: 80, BINH: 60}
     assert dict(frame.table.select("unit", "total").rows()) == {"an": 80, "binh": 60}
+
+
+def test_a_registered_person_may_change_office_between_periods():
+    months = [m.Period(name, name.upper(), 1) for name in ("t1", "t2")]
+    monthly = cr.covenant_of(
+        "Staff",
+        [m.Criterion("work", MARKS[0], 70, graded=1), m.Criterion("conduct", MARKS[1], 30, graded=1)],
+        periods=months,
+    )
+    registered = [m.Registration("an", AN)]
+
+    def rows(second_month):
+        moved = [[AN, "Văn phòng", "t1", 60, 30], [AN, "Phòng Kinh tế", second_month, 50, 30]]
+        return as_csv(["Họ và tên", "Đơn vị", "Kỳ"], moved)
+
+    assert cr.score(cr.load(monthly, registrations=registered, reports=rows("t2")))["an"].total == 85
+    frame = pl.read_csv(rows("t2"))
+    assert cr.score(cr.load(monthly, registrations=registered), frame).table["total"].to_list() == [85]
+    for parts in ({"reports": rows("t2")}, {"reports": rows("t1"), "registrations": registered}):
+        with pytest.raises(cr.SpecError, match="E528"):
+            cr.load(monthly, **parts)

@@ -436,10 +436,7 @@ class _Settler:
     def _is_rounded_sum(self, key: str) -> bool:
         """Say whether points are what lies under them, but for a writer's rounding, as 94.8 is of 94.75."""
         total = self._under(key, as_counted).exact
-        # In old records, such points counted as they were written.
-        if total is None or undone("rounded-sum-is-no-score"):
-            return False
-        return abs(self.entries[key] - total) <= ROUNDING_OF_SUMS
+        return total is not None and abs(self.entries[key] - total) <= ROUNDING_OF_SUMS
 
     def _confirms(self, key: str, assumption: Assumption) -> bool:
         """Say whether points equal what lies under them, as 8.33 does the mean of 8, 8 and 9."""
