@@ -216,3 +216,45 @@ def test_papers_leave_a_refused_self_score_open(tmp_path, capsys):
     assert cells.isdisjoint({96, 97, 58})
     assert exit_code("review", folder, "--unit", "Xã An Bình") == 0
     assert "has to be clarified" in " ".join(capsys.readouterr().out.split())
+
+
+def test_a_merged_units_smaller_sum_withholds_only_its_stage():
+    late = m.Criterion("late", "Late", 100, rule="core.declining", with_={"each": 1}, from_={"count": "cases"})
+    terms = cr.covenant_of("Year", [late], measures={"cases": m.Measure("Cases", "count", low=0, high=99, merge="sum")})
+    units = [m.Registration("new", "New", merged_from=["old"])]
+    early = [*rows("old", "half_year", {"cases": 5}), *rows("new", "half_year", {"cases": 3})]
+    bloc = cr.load(terms, registrations=units, reports=[*early, *rows("new", "final", {"cases": 8})])
+
+    assert cr.score(bloc)["new"].total == 92
+    assert refused_with("E548", cr.score, bloc, stage="half_year")
+
+
+@pytest.mark.parametrize("others", [1, 600])
+def test_a_number_with_two_readings_ends_with_its_correction(others):
+    tonnes = m.Measure("Tonnes", "number", low=0, high=9999, decimals=3)
+    harvest = m.Criterion(
+        "1",
+        "Harvest",
+        100,
+        rule="core.towards_target",
+        with_={"target": 5000, "better": "higher"},
+        from_={"actual": "t"},
+    )
+    terms = cr.covenant_of("Year", [harvest], measures={"t": tonnes}, corrects=CORRECTS)
+    rest = [row for number in range(others) for row in rows(f"u{number}", "self", {"t": "100"})]
+    reports = [*rows("x", "self", {"t": "2.500"}), *rows("x", "appraised", {"t": "2500"}), *rest]
+
+    bloc = cr.load(terms, reports=reports)
+    assert cr.score(bloc)["x"].total == cr.score(cr.load(terms), pl.DataFrame(reports)).table["total"][0] == 50
+    assert refused_with("E531", cr.score, bloc, stage="self")
+
+
+@pytest.mark.slow
+def test_the_papers_of_a_year_do_not_wait_for_its_half_year(tmp_path, capsys):
+    (tmp_path / "covenant.yaml").write_text(m.to_yaml(definition(cr.load(covenant()))["covenant"]), "utf-8")
+    reports = [*rows("x", "half_year", DOUBTS["E530"][0]), *rows("x", "final", FULL)]
+    (tmp_path / "reports.csv").write_bytes(file_of(reports))
+
+    assert exit_code("papers", tmp_path, "--out", tmp_path / "papers") == 0
+    assert "E530" in capsys.readouterr().err
+    assert [path.name for path in (tmp_path / "papers").glob("bao-cao*")] == ["bao-cao-tong-ket.docx"]

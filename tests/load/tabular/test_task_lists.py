@@ -198,3 +198,4 @@ def test_a_year_with_a_partial_list_opens_to_be_mended():
         cr.load(CORRECTING, reports=corrected_list("final,Báo cáo,5,2"))
 
     assert [report.values["work.done"] for report in refusal.value.bloc.reports] == [10, 2]
+    assert cr.score(refusal.value.bloc, stage="self")["lan"].total is not None

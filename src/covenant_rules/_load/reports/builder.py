@@ -139,7 +139,8 @@ def attach_reports(
     similar_units = [] if are_registered else list(check_units(list(gathered), bloc.covenant))
     completed = complete_corrections(gathered, bloc, problems)
     drafts = {(draft.unit, draft.stage): draft for draft in completed}
-    pass_on_to_corrections(problems, gathered, drafts.values(), bloc.covenant.corrects)
+    if problems:
+        pass_on_to_corrections(problems, gathered, drafts.values(), bloc.covenant.corrects)
     reports = tuple(draft.report() for draft in drafts.values())
     bloc = evolve(
         bloc,
