@@ -258,3 +258,16 @@ def test_the_papers_of_a_year_do_not_wait_for_its_half_year(tmp_path, capsys):
     assert exit_code("papers", tmp_path, "--out", tmp_path / "papers") == 0
     assert "E530" in capsys.readouterr().err
     assert [path.name for path in (tmp_path / "papers").glob("bao-cao*")] == ["bao-cao-tong-ket.docx"]
+
+
+@pytest.mark.parametrize("stage", ["self", "appraised"])
+def test_a_linked_year_withholds_all_stages_only_if_the_stage_that_is_taken_is_refused(stage):
+    source = cr.load(covenant(), reports=year(DOUBTS["E530"][0], FULL, others=0))
+    link = m.Link(from_="s", take="points", rounding="half_up")
+    links = m.Links(sources={"s": m.Source(stage=stage)}, units=["s"], figures={"a": link})
+
+    bloc = opened(cr.load, covenant(), links=links, sources={"s": source}, reports=rows("x", "final", {"b": 50}))
+    if stage == "self":
+        assert refused_with("E530", cr.score, bloc)
+    else:
+        assert cr.score(bloc)["x"].total == 80

@@ -120,6 +120,15 @@ def test_an_authority_gives_a_class_within_the_quota(policy, expected, refusals)
         assert "bão lụt" in conclusions.verdict(expected, "b").reasons[0].says.vi
 
 
+def test_an_authority_frees_the_only_place_by_deciding_its_holders_class():
+    values = with_decision(classes=[CLASSES[0] | ONE_PLACE, CLASSES[1]])
+    decided = values["awards"]["facts"]["decided"]
+    decided.append(decided[0] | {"unit": "a", "class": "poor"})
+
+    conclusions = cr.conclude(cr.score(cr.load(**values)))
+    assert [conclusions.of(unit, with_class=True) for unit in "ab"] == [("poor",), ("good",)]
+
+
 def test_a_unit_has_one_decided_class():
     values = with_decision()
     values["awards"]["facts"]["decided"] *= 2

@@ -25,6 +25,7 @@ from covenant_rules._common.diagnostics import (
 from covenant_rules._common.frozen import FrozenDict
 from covenant_rules._common.language import Text, normalise, word
 from covenant_rules._common.names import is_invisible
+from covenant_rules._common.refusals import about
 from covenant_rules._common.semantics import undone
 from covenant_rules._engine.formula.quantity import (
     ANY,
@@ -302,12 +303,10 @@ class Problems:
     def add_error(self, error: CovenantError, path: PathKey, *, key: bool = False) -> None:
         """Add the diagnostics of *error*; those without a place of their own get that of *path*."""
         span = self.places.of(path, key=key)
-        self.diagnostics.extend(
-            [
-                problem if problem.span else evolve(problem, span=span)
-                for problem in error.diagnostics
-            ]
-        )
+        for problem in error.diagnostics:
+            located = problem if problem.span else evolve(problem, span=span)
+            # A refused report of a linked year withholds every stage of this one, whatever its own stage is called.
+            self.diagnostics.append(about(located, entries=()))
 
     def collecting_errors(self, path: PathKey, *, key: bool = False) -> _ErrorCollector:
         """Return a context that catches a `CovenantError`, adds it as `add_error` does, and goes on after it."""

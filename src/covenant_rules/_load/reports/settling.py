@@ -718,6 +718,7 @@ class _Settler:
         cover, covered, at = (self.result.narrowed.get(key, key) for key in (cover, covered, at))
         error = diagnostic(
             COLLISION,
+            span=None,
             unit=self.original.report.unit,
             row=cover,
             covered=covered,
