@@ -126,7 +126,7 @@ def test_an_authority_frees_the_only_place_by_deciding_its_holders_class():
     decided.append(decided[0] | {"unit": "a", "class": "poor"})
 
     conclusions = cr.conclude(cr.score(cr.load(**values)))
-    assert [conclusions.of(unit, with_class=True) for unit in "ab"] == [("poor",), ("good",)]
+    assert [conclusions.of(unit, with_class=True)[0] for unit in "ab"] == ["poor", "good"]
 
 
 def test_a_unit_has_one_decided_class():
