@@ -68,7 +68,13 @@ def with_registered_target(measure):
 
 AREA = cr.Measure("Rừng trồng (ha)", "number", low=0, high=12_000, decimals=3)
 GROWTH = cr.Measure("Tăng trưởng", "percent", low=0, high=10_000, decimals=3)
-TARGETS = [(AREA, "1.200", ["E531"]), (AREA, "1.125", ["E531"]), (AREA, "1.2000", []), (AREA, "192.583", []), (GROWTH, "7.125", [])]
+TARGETS = [
+    (AREA, "1.200", ["E531"]),
+    (AREA, "1.125", ["E531"]),
+    (AREA, "1.2000", []),
+    (AREA, "192.583", []),
+    (GROWTH, "7.125", []),
+]
 
 
 @pytest.mark.parametrize(("measure", "target", "codes"), TARGETS)

@@ -10,6 +10,7 @@ pytestmark = [pytest.mark.slow, pytest.mark.filterwarnings("ignore::DeprecationW
 
 LAST_WITH_FORMER_PROFILES = "1f958e12"
 FIRST_WITH_SLOT_RULES = "3bc47237"
+LAST_WITH_PICKLES = "8d142081"  # later ones only pass between the processes of one release
 LAST_WITH_FORMER_TITLES = "33710616"
 LAST_WITH_CIRCULAR_QUOTAS = "406e1a5a"
 
@@ -36,12 +37,14 @@ def sound_cases(release, folder, **choice):
 
     assert {name: outcome.failures for name, outcome in outcomes.items() if outcome.failures} == {}
     steps = {step for outcome in outcomes.values() for step in outcome.steps}
-    assert {"verify folder final", "record rows", "go on", *(f"open {route}" for route in routes.ROUTES)} <= steps
+    stored = [route for route in routes.ROUTES if route != "pickle" or RELEASES[release] <= RELEASES[LAST_WITH_PICKLES]]
+    assert {"verify folder final", "record rows", "go on", *(f"open {route}" for route in stored)} <= steps
     return cases
 
 
-def test_drawn_years_are_left_alone(tmp_path):
-    assert len(sound_cases(LAST, tmp_path, years=12)) == 12
+@pytest.mark.parametrize(("release", "years"), [(LAST, 12), (LAST_WITH_PICKLES, 4)])
+def test_drawn_years_are_left_alone(release, years, tmp_path):
+    assert len(sound_cases(release, tmp_path, years=years)) == years
 
 
 def test_ready_definitions_are_left_alone(tmp_path):

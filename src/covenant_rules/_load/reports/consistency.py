@@ -25,6 +25,7 @@ from covenant_rules._load.reports.far_results import check_far_results
 from covenant_rules._load.reports.locating import Locate, keys_of
 from covenant_rules._load.reports.mergers import check_merged_values, check_predecessors
 from covenant_rules._load.reports.outliers import find_outliers
+from covenant_rules._load.reports.settling import COLLISION
 from covenant_rules._load.tabular.cells import AGREED, NOT_APPLICABLE, STATED
 
 IMPOSSIBLE_POINTS = "E522"
@@ -41,7 +42,13 @@ MAX_UNITS_NAMED = 10
 
 def check_reports(bloc: Bloc, locate: Locate, problems: list[Diagnostic]) -> None:
     """Add to *problems* what is impossible, unlikely or without effect in the reports of *bloc*."""
-    problems.extend(_findings(bloc, locate))
+    # Points that collide with another entry are to be removed or changed anyway, so their size is not refused too.
+    colliding = {problem.span for problem in problems if problem.code == COLLISION}
+    problems.extend(
+        finding
+        for finding in _findings(bloc, locate)
+        if not (finding.code == FAR_BEYOND_RULES and finding.span in colliding)
+    )
 
 
 def _findings(bloc: Bloc, locate: Locate) -> Iterator[Diagnostic]:

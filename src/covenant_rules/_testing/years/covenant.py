@@ -88,7 +88,7 @@ def draw_covenant(drawing: Drawing, largest: int) -> Document:
 def keep_best_parts_decidable(covenant: Document) -> None:
     """Take the caps and rescalings of the total away from above a content that takes its best criterion (E352)."""
     contents = covenant["contents"]
-    if not any(each["combine"] == "best_of" and len(each["criteria"]) > 1 for each in contents):
+    if not any(each.get("combine") == "best_of" and len(each["criteria"]) > 1 for each in contents):
         return
     for cap in ("bonus", "penalty", "net"):
         covenant.get("limits", {}).pop(cap, None)
