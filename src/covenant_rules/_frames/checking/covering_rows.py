@@ -73,7 +73,7 @@ def settle_rows(
     Raises:
         NotPlainError: the rule does more than empty a cell, or the bloc's figures were computed with that cell.
     """
-    removed: dict[str, list[pl.Series]] = defaultdict(list)
+    removed: dict[str, list[int]] = defaultdict(list)
     refusals = []
     for group in groups:
         candidates = _candidates(group, meanings) | _corrected_rows(group, stages, meanings)
