@@ -26,6 +26,8 @@ PROVED_GUESSES = "guess-is-proved"
 # No replay undoes that step, since a rule that is first read there would keep the former formula for good.
 MISSED_TARGET = "missed-target-is-not-met"
 CORE_FORMULAS = "core-formulas-are-corrected"
+# The correction by which a rule that nobody has confirmed gives no points.
+CONFIRMED_RULES = "unconfirmed-rule-decides-nothing"
 
 _UNDONE: ContextVar[frozenset[str]] = ContextVar("undone_corrections", default=frozenset())
 

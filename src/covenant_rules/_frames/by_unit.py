@@ -34,6 +34,7 @@ from covenant_rules._engine.formula.typed_numbers import has_percent_sign
 from covenant_rules._engine.scoring.cards import scorecard_of
 from covenant_rules._engine.scoring.evidence import evidence_of
 from covenant_rules._engine.scoring.scorecard import Scorecard, Status
+from covenant_rules._engine.scoring.unconfirmed import require_confirmed
 from covenant_rules._frames.checking.checks import replaced_target_warning
 from covenant_rules._frames.checking.plausibility import percent_targets
 from covenant_rules._frames.checking.refused_cells import bad_cell, cells_at_fault
@@ -216,6 +217,7 @@ def _score_accepted(
 ) -> tuple[Layout, pl.DataFrame]:
     """Score the units of *bloc* that are not *refused*, and return the layout and the rows, as columns would."""
     accepted = [member.unit for member in bloc.registrations if member.unit not in refused]
+    require_confirmed(bloc, stage)
     cards = [scorecard_of(bloc, unit, stage) for unit in accepted]
     layout = layout_of(request.registry, lines=request.lines, decimals=request.decimals)
     return layout, _scores(layout, cards)

@@ -37,6 +37,7 @@ from covenant_rules._frames.checking.plausibility import (
     may_be_misscaled,
     percent_target_warnings,
 )
+from covenant_rules._frames.checking.unconfirmed_columns import require_confirmed_columns
 from covenant_rules._frames.deferred_warnings import deferred
 from covenant_rules._frames.exact.arrays import Ints, Mask
 from covenant_rules._frames.exact.plan import NO_STATED_POINTS, Plan, plan
@@ -190,6 +191,7 @@ class Scorer:
         scores_one_period = self.registry is not self._year_registry
         if scores_one_period:  # which has a formula of its own
             groups = self._groups(numbers, examined.scales, self.registry)
+        require_confirmed_columns(self.registry.bloc, numbers)
         rows = self._score(numbers, groups, is_refused)
         rows = rows.hstack([chunk[UNIT], chunk[BLOC], numbers[BLOC_NUMBER]])
         if self.layout.estimated and isinstance(self.table.rows, pl.LazyFrame):

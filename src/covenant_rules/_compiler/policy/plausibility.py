@@ -34,6 +34,7 @@ from covenant_rules._engine.model.conditions import (
 )
 from covenant_rules._engine.model.policy import NEXT, ClassRule, Policy, Quota, To, Violation
 from covenant_rules._engine.scoring.score import score
+from covenant_rules._engine.scoring.unconfirmed import as_if_confirmed
 
 OVERLAPPING_GROUPS = "W670"
 ONLY_OF_UNITS = "E672"
@@ -209,7 +210,7 @@ def check_decisions(bloc: Bloc, policy: Policy, problems: Problems) -> None:
     from covenant_rules._engine.awards.surprises import verdict_refusals, verdict_warnings  # noqa: PLC0415
 
     try:
-        standings = score(bloc, stage=bloc.deciding_stage)
+        standings = score(as_if_confirmed(bloc), stage=bloc.deciding_stage)
         conclusions = apply_policy(standings)
     except CovenantError:  # the command that decides will say why; a warning never stops `check`
         return

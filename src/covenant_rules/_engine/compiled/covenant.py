@@ -420,6 +420,7 @@ class Covenant:
         ready: what the year takes from sectors' ready criteria, conditions and quotas, by id.
         parts: the measures that cannot exceed others.
         themed: whether it is a themed movement, and not the year of a bloc.
+        unconfirmed: the ids of the criteria whose rule a person has yet to confirm; no figure is scored by those.
 
     >>> import covenant_rules as cr
     >>> bloc = cr.load("specs/nghe-an/du-thao/2025")
@@ -450,6 +451,9 @@ class Covenant:
     ready: Mapping[str, Ready] = field(factory=FrozenDict, hash=False, kw_only=True)
     parts: tuple[PartOf, ...] = field(default=(), eq=False, kw_only=True)
     themed: bool = field(default=False, kw_only=True)
+    unconfirmed: tuple[str, ...] = field(default=(), eq=False, kw_only=True)
+    # Those of them that the import of an earlier release called settled.
+    _once_settled: tuple[str, ...] = field(default=(), eq=False, kw_only=True)
     _averaging: Averaging = field(default=PLAIN_MEAN, kw_only=True)
     # The corrections that a record's replay undid. An account builds formulas later, and must build them alike.
     _undone: frozenset[str] = field(factory=all_undone, eq=False, kw_only=True, alias="_undone")

@@ -24,6 +24,7 @@ from covenant_rules._engine.model.links import Links, Source
 from covenant_rules._engine.rules.registry import Registry
 from covenant_rules._engine.scoring.score import score
 from covenant_rules._engine.scoring.standing import Standings
+from covenant_rules._engine.scoring.unconfirmed import as_source
 from covenant_rules._load.links.extraction import extract_results, needs_decisions
 from covenant_rules._load.links.vetoes import barred_units, gives_units_or_places, needs_vetoes
 from covenant_rules._load.links.visited import Recorded, Visited
@@ -198,7 +199,7 @@ class SourceFinder:
             ):  # they withhold the results of this year too, which is still read to its end
                 problems.add_error(SpecError(year.refusals), ("sources", name), key=True)
                 year = evolve(year, refusals=())
-            return score(year, stage=source.stage or self._default_stage(year))
+            return score(as_source(year), stage=source.stage or self._default_stage(year))
         raise TypeError(
             f"source `{name}` is of type {type(year).__name__}; "
             "wanted is a Bloc, Standings, a path, or the bytes of a record"

@@ -43,7 +43,6 @@ from covenant_rules._load.rule_review.stated_numbers import has_bonus, has_row_o
 from covenant_rules._load.rule_text.parser import parse_rule_text
 from covenant_rules._load.rule_text.reading import single_lines
 from covenant_rules._load.rule_text.reading_forms import quotable_title
-from covenant_rules._load.rule_text.statements import Clause
 from covenant_rules._load.rule_text.target_sentence import reading_of_terms
 from covenant_rules._load.rule_text.target_terms import TargetTerms, read_terms
 from covenant_rules._load.rule_text.typed import (
@@ -73,27 +72,9 @@ class _IncomparableError(Exception):
     """The two rules ask for different kinds of figures, so that their points say nothing."""
 
 
-def difference_from_whole_sentences(criterion: Criterion, covenant: Covenant) -> Text | None:
-    """Return how the words differ from imported lines that read each clause alone, as releases up to 0.24.0 did."""
-    worded = evolve(criterion, wording=criterion.wording or criterion.title.vi)
-    statements = parse_rule_text(worded.wording or "", criterion.points)
-    clauses = [statement for statement in statements if isinstance(statement, Clause)]
-    if not any(clause.shared_cap or clause.is_rate_assumed for clause in clauses):
-        return None
-    current = compare_with_words(worded, covenant)
-    if current is not None and current.difference is None:
-        return None
-    former = compare_with_words(worded, covenant, by_clause=True)
-    if former is None or former.difference is not None:
-        return None  # the lines came from more than these words, such as cells of the table
-    return current.difference if current else word("rule_review.read_by_clause")
-
-
-def compare_with_words(
-    criterion: Criterion, covenant: Covenant, *, by_clause: bool = False
-) -> Comparison | None:
+def compare_with_words(criterion: Criterion, covenant: Covenant) -> Comparison | None:
     """Return how the wording of *criterion* compares with its lines; None where that cannot be computed."""
-    compiled = _compile_words(criterion, covenant, by_clause=by_clause)
+    compiled = _compile_words(criterion, covenant)
     if compiled is None:
         return None
     worded_covenant, is_assumed = compiled
@@ -114,9 +95,7 @@ def compare_with_words(
     return Comparison(difference, is_certain, is_complete=_kinds(worded) == _kinds(applied))
 
 
-def _compile_words(
-    criterion: Criterion, covenant: Covenant, *, by_clause: bool
-) -> tuple[Covenant, bool] | None:
+def _compile_words(criterion: Criterion, covenant: Covenant) -> tuple[Covenant, bool] | None:
     """Compile the office's wording of *criterion* into a rule, so that it can be scored beside the applied one.
 
     Return a covenant with just that criterion, and whether something had to be assumed to read the words.
@@ -137,7 +116,7 @@ def _compile_words(
             _write_terms(values, body, terms, target)
             is_assumed = True  # what the words leave open was taken from the applied target
         else:  # read them like a rule that is typed in a workbook
-            warnings = replace_rule(values, body, wording, by_clause=by_clause)
+            warnings = replace_rule(values, body, wording)
             is_assumed = any(warning.code == RULE_ASSUMES for warning in warnings)
             if is_assumed and is_only_guessed(body, wording):
                 return None

@@ -1,4 +1,4 @@
-"""Two to four examples of a rule, computed by the engine at the answers where its points change.
+"""Examples that tell the possible readings of a rule apart, computed by the engine.
 
 A *variant* differs from the flawless answers in one answer. Results are ordered from worst to best.
 """
@@ -27,14 +27,18 @@ from covenant_rules._load.rule_review.edges import (
     with_answer,
 )
 
-MAX_EXAMPLES = 4
+MAX_EXAMPLES = 4  # for one question
+# Two cases tell “once” from “each time”, and twenty show what a cap limits.
+FEW_CASES = Fraction(2)
+MANY_CASES = Fraction(20)
+MAX_QUESTION = 60  # letters of its title
 MAX_ANSWER = 28  # letters of the name of a level; the reading beside it has it whole
 _COUNT_CASES = ("core.per_case", "core.if_any", "core.declining", "core.none_allowed")
 
 
 @frozen
 class Example:
-    """Answers and their result. *label* is `flawless`, `worst`, or `alone` for a variant at *position*."""
+    """Answers and their result. *label* is `flawless`, `together`, or `alone` for a variant at *position*."""
 
     answers: Answers
     result: Result
@@ -45,7 +49,8 @@ class Example:
 def examples_of(scorer: Scorer) -> list[Example]:
     """Return a few sample cases that let a person check the rule of a criterion.
 
-    With several questions, these are the flawless case, some in which just one answer differs from it, and the worst.
+    With several questions, these are the flawless case, those in which just one answer differs from it, and one with
+    many cases of each count, which shows whether the counts share a cap.
     """
     flawless = flawless_answers(scorer)
     if len(flawless) == 1:
@@ -54,33 +59,34 @@ def examples_of(scorer: Scorer) -> list[Example]:
     if not flawless:  # it asks nothing
         return [first]
 
-    # Vary one question at a time. Keep its first answer that changes the result, and put its worst into the worst case.
-    singles = []
-    worst_answers = flawless
-    for position in range(len(flawless)):
-        variants = _variants(scorer, position, flawless)
-        singles += [variant for variant in variants if variant.result != first.result][:1]
-        worst_answer = min(variants, key=_result).answers[position]
-        worst_answers = with_answer(worst_answers, position, worst_answer)
-    last = Example(worst_answers, scorer.result(worst_answers), "worst")
+    examples = [first]
+    many_cases: dict[int, Fraction] = {}
+    for position, question in enumerate(scorer.questions):
+        if _counts_cases(question):
+            _, most = ends_of(question.quantity)
+            counts = sorted({min(FEW_CASES, most), min(MANY_CASES, most)})
+            examples += [_variant(scorer, position, flawless, count) for count in counts]
+            many_cases[position] = counts[-1]
+        else:
+            variants = _variants(scorer, position, flawless)
+            examples += [variant for variant in variants if variant.result != first.result][:1]
+    if len(many_cases) > 1:
+        answers = tuple(
+            many_cases.get(position, answer) for position, answer in enumerate(flawless)
+        )
+        examples.append(Example(answers, scorer.result(answers), "together"))
+    return examples
 
-    # The worst case is left out if it shows nothing new, or if it is not really the worst, for want of a cap.
-    is_shown_already = last.result in (first.result, *map(_result, singles))
-    if is_shown_already or not _is_worst(scorer, last):
-        return [first, *singles[: MAX_EXAMPLES - 1]]
-    # Two places remain between the first and the last. Neither of those shows a bonus, so one is preferred.
-    bonuses = [single for single in singles if single.result > first.result]
-    chosen = list(dict.fromkeys([*bonuses[:1], *singles]))[: MAX_EXAMPLES - 2]
-    return [first, *sorted(chosen, key=lambda example: example.position), last]
 
-
-def _is_worst(scorer: Scorer, example: Example) -> bool:
-    """Say whether no answer makes it worse; without a cap, each further case does."""
-    return all(
-        scorer.result(with_answer(example.answers, position, end)) >= example.result
-        for position, question in enumerate(scorer.questions)
-        for end in ends_of(question.quantity)
+def _counts_cases(question: Question) -> bool:
+    return question.quantity.unit is Unit.COUNT and all(
+        line.rule.id in _COUNT_CASES for line in question.lines
     )
+
+
+def _variant(scorer: Scorer, position: int, start: Answers, answer: Fraction) -> Example:
+    answers = with_answer(start, position, answer)
+    return Example(answers, scorer.result(answers), "alone", position)
 
 
 def _result(example: Example) -> Result:
@@ -91,8 +97,7 @@ def _variants(scorer: Scorer, position: int, start: Answers) -> list[Example]:
     """Return the examples that differ from *start* in one answer: the two most telling, those at a cap, the rest."""
     telling = telling_answers(scorer, scorer.questions[position])
     answers = [*telling[:2], *capped_answers(scorer, position, start), *telling[2:]]
-    cases = (with_answer(start, position, answer) for answer in dict.fromkeys(answers))
-    return [Example(case, scorer.result(case), "alone", position) for case in cases]
+    return [_variant(scorer, position, start, answer) for answer in dict.fromkeys(answers)]
 
 
 def _of_one_question(scorer: Scorer, flawless: Answers) -> list[Example]:
@@ -105,7 +110,7 @@ def _of_one_question(scorer: Scorer, flawless: Answers) -> list[Example]:
     # a second case takes no more than the first.
     extra_answers = [] if question.is_choice else thresholds_of(scorer, question)
     if question.quantity.unit is Unit.COUNT:
-        extra_answers.append(Fraction(2))
+        extra_answers.append(FEW_CASES)
     chosen += [
         variant
         for variant in variants
@@ -150,16 +155,24 @@ def example_texts(scorer: Scorer, language: Language) -> list[str]:
 
 
 def _case_text(scorer: Scorer, example: Example, language: Language) -> str:
-    """Return the case of an example in words: “all answers bad”, “97%”, or among several questions “only (2) is 3”."""
-    if example.label != "alone":
-        return say(f"rule_review.example_{example.label}", language)
+    """Return the case of an example in words: “97%”, or among several questions “only (2) “Late files” is 3”."""
+    if example.label == "flawless":
+        return say("rule_review.example_flawless", language)
+    if example.label == "together":
+        counts = (
+            say("rule_review.example_count", language, position + 1, example.answers[position])
+            for position, question in enumerate(scorer.questions)
+            if _counts_cases(question)
+        )
+        return say("rule_review.example_together", language, ", ".join(counts))
     question = scorer.questions[example.position]
     answer = example.answers[example.position]
     is_only_question = len(scorer.questions) == 1
     text = _answer_text(question, answer, language, is_only_question=is_only_question)
     if is_only_question:
         return text
-    return say("rule_review.example_alone", language, example.position + 1, text)
+    name = shorten(question.title.in_(language), MAX_QUESTION, placeholder="…")
+    return say("rule_review.example_alone", language, example.position + 1, name, text)
 
 
 def _weighted_share_texts(scorer: Scorer, language: Language) -> list[str]:

@@ -7,16 +7,15 @@ A difference between words and rule is a *guess* if a person's confirmation ends
 
 from __future__ import annotations
 
-import re
 from collections.abc import Mapping
 from enum import StrEnum
-from itertools import permutations
 from typing import Any
 
 from attrs import evolve, frozen
 
 from covenant_rules._common.diagnostics import OWN_HELP, Diagnostic, Span, diagnostic
 from covenant_rules._common.language import Text, word
+from covenant_rules._common.semantics import CONFIRMED_RULES, undone
 from covenant_rules._compiler.documents.problems import Document, PathKey, Problems
 from covenant_rules._engine.compiled.covenant import Covenant, Criterion
 from covenant_rules._engine.model.values import python_values
@@ -30,11 +29,11 @@ from covenant_rules._load.rule_review.stated_numbers import (
     outdated_question,
 )
 from covenant_rules._load.rule_text.plans import PAYING_BY_SIZE
+from covenant_rules._load.rule_text.shape import reason_to_confirm
 
 WORDS_DIFFER = "W905"
 TO_BE_CONFIRMED = "W906"
 MAX_NAMED = 12
-_AMOUNT = re.compile(r"\d ?đ", re.IGNORECASE)  # “2 điểm” (2 points)
 
 
 class State(StrEnum):
@@ -67,12 +66,9 @@ def verdict_on(criterion: Criterion, written: Mapping[str, Any], covenant: Coven
     doubt = _text(review.get("open"))
     difference = None
 
-    # A rule that the import made from these very words is compared only where an earlier import misread them.
-    if is_as_imported and not is_confirmed and _may_be_read_by_clause(criterion):
-        from covenant_rules._load.rule_review.agreement import difference_from_whole_sentences  # noqa: PLC0415  (the grammar is slow to import)
-
-        difference = difference_from_whole_sentences(criterion, covenant)
-    elif not is_as_imported:
+    if is_as_imported:  # an earlier release may have asked nothing about it
+        doubt = doubt or _doubt_of_shape(criterion, written, covenant)
+    else:
         difference, new_doubt = _difference_and_doubt(
             criterion, covenant, review, current, is_confirmed=is_confirmed
         )
@@ -113,19 +109,20 @@ def _difference_and_doubt(
     return difference, word("rule_review.changed")
 
 
-def _may_be_read_by_clause(criterion: Criterion) -> bool:
-    """Say whether the words name several amounts, and a line for each case has a cap or a neighbour that counts once.
+def _doubt_of_shape(
+    criterion: Criterion, written: Mapping[str, Any], covenant: Covenant
+) -> Text | None:
+    reason = reason_to_confirm(written, titles_above(criterion, covenant).values())
+    return None if reason is None else word(f"drafting.{reason}")
 
-    This quick look spares most covenants the slow import of the grammar.
-    """
-    if len(_AMOUNT.findall(criterion.wording or criterion.title.vi)) <= 1:
-        return False
-    return any(
-        line.rule.id == "core.per_case"
-        and other.effect is line.effect
-        and (line.at_most is not None or other.rule.id != line.rule.id)
-        for line, other in permutations(criterion.lines, 2)
-    )
+
+def titles_above(criterion: Criterion, covenant: Covenant) -> dict[str, str]:
+    """Return the titles of a criterion's content and headings, by their ids."""
+    titles = {}
+    for content in covenant.contents:
+        if any(other is criterion for other in content.criteria):
+            titles[str(content.id)] = content.title.vi
+    return titles | {heading.id: heading.title.vi for heading in criterion.headings}
 
 
 def _is_entered_by_person(criterion: Criterion) -> bool:
@@ -226,10 +223,12 @@ def review_rules(covenant: Covenant, document: Document, problems: Problems) -> 
     """Check each criterion's rule against its words while a covenant is loaded, and add warnings to *problems*.
 
     Return *covenant* with a caution on each criterion that is still to be confirmed, or whose words differ from its
-    rule. A criterion whose lines say all that its wording does is marked as such.
+    rule. A criterion whose wording only repeats its lines is marked as such.
     """
     replacements = {}  # by id; of the three kinds below, the last that applies stays
     open_rows: dict[str, PathKey] = {}
+    unconfirmed = []
+    once_settled = []
     places = problems.places
     measures = _written_at(document, ("measures",)) if ("measures",) in places.values else {}
     for criterion in covenant.criteria:
@@ -239,11 +238,17 @@ def review_rules(covenant: Covenant, document: Document, problems: Problems) -> 
             continue
         written = _written_at(document, path)
         verdict = verdict_on(criterion, written, covenant)
-        if _is_read_whole(criterion, written) or _has_typed_reading(written, measures):
+        if _has_typed_reading(written, measures):
             replacements[criterion.id] = evolve(criterion, is_read_whole=True)
         if verdict.state is State.OPEN and has_review:
-            open_rows[criterion.id] = (*path, "review")
-            replacements[criterion.id] = evolve(criterion, caution=word("rule_review.caution_open"))
+            unconfirmed.append(criterion.id)
+            was_settled = _was_imported_as_settled(written)
+            if was_settled:
+                once_settled.append(criterion.id)
+            if not (was_settled and undone(CONFIRMED_RULES)):  # an old record prints as it did
+                open_rows[criterion.id] = (*path, "review")
+                caution = word("rule_review.caution_open")
+                replacements[criterion.id] = evolve(criterion, caution=caution)
         if verdict.difference is not None:
             span = places.of(places.path_of_first_key(path, "wording", "title"))
             # The warning advises confirming only if that would end it, so try that out.
@@ -259,7 +264,17 @@ def review_rules(covenant: Covenant, document: Document, problems: Problems) -> 
             )
     if open_rows:
         _warn_of_open_rows(open_rows, problems)
+    if unconfirmed:
+        covenant = evolve(
+            covenant, unconfirmed=tuple(unconfirmed), once_settled=tuple(once_settled)
+        )
     return _with_criteria(covenant, replacements) if replacements else covenant
+
+
+def _was_imported_as_settled(written: Mapping[str, Any]) -> bool:
+    """Say whether a criterion is still as an import wrote it, without any question."""
+    review = written.get("review") or {}
+    return not review.get("open") and review.get("read") == fingerprint(written)
 
 
 def _warn_of_open_rows(paths_by_id: Mapping[str, PathKey], problems: Problems) -> None:
@@ -275,20 +290,6 @@ def _confirmed(written: Mapping[str, Any]) -> dict[str, Any]:
     """Return a criterion's values as they would be after a person's confirmation."""
     review = {**(written.get("review") or {}), "confirmed": fingerprint(written)}
     return {**written, "review": review}
-
-
-def _is_read_whole(criterion: Criterion, written: Mapping[str, Any]) -> bool:
-    """Say whether the lines are still those of an import that left nothing to a person."""
-    review = written.get("review") or {}
-    if review.get("open") or review.get("read") != fingerprint(written):
-        return False
-    # `core.full` asks nothing, and with `core.graded` a person enters the points.
-    rules = {line.rule.id for line in criterion.lines} - {"core.full"}
-    return (
-        bool(rules)
-        and "core.graded" not in rules
-        and not has_printed_cells(criterion.wording or "")
-    )
 
 
 def _has_typed_reading(written: dict[str, Any], measures: Mapping[str, Any]) -> bool:

@@ -21,7 +21,13 @@ from covenant_rules._load.rule_text.naming import name_of
 from covenant_rules._load.rule_text.statements import Clause, NotUnderstoodError, Origin, Rate
 from covenant_rules._load.rule_text.steps import step_line
 from covenant_rules._load.rule_text.vocabulary import ORDINAL, RANK, SUM_LEVEL, search_pattern
-from covenant_rules._load.rule_text.writer import Writer, WrittenLine, case_title, count_title
+from covenant_rules._load.rule_text.writer import (
+    Writer,
+    WrittenLine,
+    case_title,
+    count_title,
+    quoted_case_title,
+)
 
 ONE_CASE = Band(Fraction(1), Fraction(1))
 # The start of a figure with its comparison: “đạt từ 5” (reaches at least 5).
@@ -221,8 +227,13 @@ def _single_line(writer: Writer, clause: Clause) -> dict[str, Any]:
         source = {"met": writer.declare(name, question or title, {"unit": "yes_no"})}
         return {effect: "core.yes_no", "with": {"yes": clause.points, "no": 0}, "from": source}
     # “Nộp chậm trừ 1 điểm” (late: less 1 point) asks for the cases, and takes the amount once.
-    source = {"count": writer.count(name, case_title(clause))}
+    question = _quoted(writer, clause) or case_title(clause)
+    source = {"count": writer.count(name, question)}
     return {effect: "core.if_any", "with": {"lose": clause.points}, "from": source}
+
+
+def _quoted(writer: Writer, clause: Clause) -> str | None:
+    return quoted_case_title(clause) if writer.quotes_cases else None
 
 
 def rate_line(writer: Writer, effect: str, clause: Clause) -> dict[str, Any]:
@@ -252,7 +263,8 @@ def rate_line(writer: Writer, effect: str, clause: Clause) -> dict[str, Any]:
         raise NotUnderstoodError(clause.origin, "clause", clause.text)
     # The question must accept enough cases to reach the cap.
     cases_at_cap = (clause.at_most or Fraction()) / clause.points
-    measure = writer.count(clause.origin.name, count_title(clause, writer.title), cases_at_cap)
+    question = _quoted(writer, clause) or count_title(clause, writer.title)
+    measure = writer.count(clause.origin.name, question, cases_at_cap)
     cap = {"at_most": clause.at_most} if clause.at_most else {}
     return {
         effect: "core.per_case",

@@ -40,7 +40,6 @@ from covenant_rules._load.rule_text.vocabulary import search_pattern
 from covenant_rules._load.rule_text.writer import Writer, WrittenLine
 
 ZERO = Fraction(0)
-_RULES_THAT_TAKE_ONCE = ("core.if_any", "core.levels")
 
 
 def compose_lines(
@@ -131,12 +130,6 @@ class _Composer:
         adjustments = self._in_text_order(bonuses + penalties)
         self._write_lines(components, rates, adjustments)
         self._write_caps()
-        self._note_total_caps(bonuses)
-        self._note_total_caps(penalties)
-        self._note_added_up(penalties)
-        for clause in self.clauses:
-            if clause.is_rate_assumed and clause.rate:
-                writer.note(clause.origin, "assumed_each", clause.text)
         if penalties and writer.points and not self.printed:
             writer.limits["floor"] = ZERO  # words alone never turn 0..N into a loss
 
@@ -408,9 +401,7 @@ class _Composer:
         if len(components) <= 1 or clause.sign != "penalty":
             return clause
         component = self._owner_of(clause, components)
-        if component is None:  # tell a person that it is taken from the whole criterion
-            self.writer.note(clause.origin, "from_whole")
-        elif clause.rate and clause.at_most is None:
+        if component is not None and clause.rate and clause.at_most is None:
             # A penalty for each case would otherwise go on into the points of the other components.
             capped = evolve(clause, at_most=highest_clause_points(component))
             # `_owner_of` must still find it among the clauses.
@@ -481,10 +472,6 @@ class _Composer:
         penalties = _penalties_in(effects)
         if is_judged or all(clause.is_entered or clause.is_veto for clause in penalties):
             return WrittenLine(writer.entered("award", writer.points, writer.id, writer.title))
-        # If even the worst unit keeps some points, a person should know.
-        each_counts_once = not any(clause.rate for clause in penalties) and not self.printed
-        if each_counts_once and sum(clause.points for clause in penalties) < writer.points:
-            writer.note(penalties[0].origin, "from_full", writer.points)
         return WrittenLine({"award": "core.full"})
 
     def _write_caps(self) -> None:
@@ -510,8 +497,6 @@ class _Composer:
             # A cap without a sign limits both kinds only if it says “tổng” (total).
             elif len(limited) == 1 or (limited and cap.is_total):
                 writer.limits |= dict.fromkeys(sorted(map(str, limited)), cap.points)
-                if not self._is_surely_for_all(cap):
-                    writer.note(cap.origin, "shared_cap", cap.points)
             elif cap.points != writer.points:  # one that repeats the standard needs no limit
                 raise NotUnderstoodError(cap.origin, "clause", cap.text)
 
@@ -537,14 +522,6 @@ class _Composer:
         has_rival = any(clause.shared_cap or clause.has_total_cap for clause in others)
         return not others or (cap.is_total and not has_rival)
 
-    def _is_surely_for_all(self, cap: Cap) -> bool:
-        """Say whether the words show that *cap* is for all clauses together, so that nobody need confirm it."""
-        sharing = self._sharing(cap)
-        if not sharing:
-            return bool(cap.is_total or cap.section or cap.origin.is_title)
-        later = self.clauses[self.clauses.index(sharing[-1]) :]
-        return cap.is_certain and not any(clause in later for clause in self._others_of_sign(cap))
-
     def _group_under(self, cap: Cap) -> None:
         """Join the lines of the clauses that share *cap* into one group, whose sum it limits."""
         writer = self.writer
@@ -566,39 +543,6 @@ class _Composer:
             for line in writer.lines
             if line is lines[0] or line not in lines
         ]
-        if cap.is_total or not cap.is_certain:
-            writer.note(cap.origin, "sentence_cap", cap.points)
-
-    def _note_total_caps(self, clauses: Sequence[Clause]) -> None:
-        """Note a cap that says “tổng” (total) and may have reached the wrong ones of these *clauses* of one sign."""
-        uncapped = [clause for clause in clauses if not clause.at_most]
-        for index, clause in enumerate(clauses):
-            if not (clause.sign and clause.has_total_cap and uncapped):
-                continue
-            earlier = [other for other in clauses[:index] if other in uncapped]
-            # In “A, total at most 10. B. Total at most 4”, the 4 limits both, but may be meant for B alone.
-            if shared_cap := self._cap(clause.sign):
-                self.writer.note(clause.origin, "shared_cap", shared_cap)
-            # In “A, B, total at most 10”, the 10 limits B alone, but may be meant for both.
-            elif any(_share_a_line(other, clause) for other in earlier):
-                self.writer.note(clause.origin, "own_cap", clause.at_most)
-
-    def _note_added_up(self, penalties: Sequence[Clause]) -> None:
-        """Note one-off penalties, or bonuses of one sentence, that add up although they might be levels."""
-        writer = self.writer
-        # “Lỗi nhẹ trừ 2 điểm; lỗi nặng trừ 5 điểm” (a slight fault: less 2; a grave one: less 5) takes 7 for both.
-        once = [line for line in writer.lines if line.body.get("penalty") in _RULES_THAT_TAKE_ONCE]
-        if sum(line.clauses[0] in penalties for line in once) > 1:
-            writer.note(penalties[0].origin, "added_up")
-        # So too with bonuses for yes or no, if one follows another clause in the same sentence.
-        bonuses = [
-            line.clauses[0] for line in writer.lines if line.body.get("bonus") == "core.yes_no"
-        ]
-        later_in_sentence = [
-            bonus for bonus in bonuses if bonus in self.clauses and not bonus.opens
-        ]
-        if later_in_sentence and len(bonuses) > 1:
-            writer.note(later_in_sentence[0].origin, "bonuses_added_up")
 
 
 def _clauses_among(statements: Sequence[Statement]) -> list[Clause]:

@@ -46,7 +46,9 @@ def compose_limited(
         return
     # Otherwise the amounts must add up to the maximum. That check exists for standard points, so they are written
     # into a stand-in criterion worth *most* points, whose lines are then turned into bonuses or penalties.
-    as_standard = Writer(writer.id, writer.title, most, writer.taken)
+    as_standard = Writer(
+        writer.id, writer.title, most, writer.taken, quotes_cases=writer.quotes_cases
+    )
     compose_lines(as_standard, _with_sign(kept, "bonus"))
     writer.lines = [
         WrittenLine(_as_adjustment(line.body, sign, most), line.clauses)

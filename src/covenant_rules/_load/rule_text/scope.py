@@ -2,6 +2,8 @@
 
 The parser reads each piece alone. In “Mỗi lần vắng trừ 1 điểm, đi muộn trừ 0,5 điểm, tối đa 4 điểm” (less 1 for each
 absence, less 0.5 for lateness, at most 4), the second clause counts each time too, and the cap limits both.
+
+This is frozen, since sentences in stored workbooks depend on it. A person confirms each rule of several clauses.
 """
 
 from __future__ import annotations
@@ -137,7 +139,7 @@ def with_shared_cap(
             # A cap makes “for each” certain where only the number one suggested it.
             repeated = with_cap(clause, cap) or clause
             clause = evolve(repeated, at_most=None, has_total_cap=False)
-        return evolve(clause, shared_cap=cap, is_rate_assumed=is_repeated or clause.is_rate_assumed)
+        return evolve(clause, shared_cap=cap)
 
     marked = [
         shared(statement) if isinstance(statement, Clause) and statement in clauses else statement
@@ -157,7 +159,7 @@ def with_carried_rate(clause: Clause, earlier: Sequence[Statement], standard: Fr
         return clause
     alike = (other for other in earlier if isinstance(other, Clause) and other.sign == clause.sign)
     if any(_counts_each_case(other, standard) for other in alike):
-        return evolve(clause, rate=Rate(), is_rate_assumed=True)
+        return evolve(clause, rate=Rate())
     return clause
 
 

@@ -100,7 +100,6 @@ class Clause:
         list_of: the row directly above its own, in a table.
         has_total_cap: whether its own cap may be meant for other clauses too, as one that says “tổng” (total) may.
         shared_cap: the cap that limits it together with other clauses of its sentence.
-        is_rate_assumed: whether it counts for each case only because of other words in its sentence.
     """
 
     text: str
@@ -126,7 +125,6 @@ class Clause:
     list_of: Origin | None = None
     has_total_cap: bool = False
     shared_cap: Cap | None = None
-    is_rate_assumed: bool = False
 
     @property
     def most(self) -> Fraction:

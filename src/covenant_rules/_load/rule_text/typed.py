@@ -8,7 +8,7 @@ from __future__ import annotations
 
 import re
 import unicodedata
-from collections.abc import Iterator, Mapping
+from collections.abc import Iterable, Iterator, Mapping
 from copy import deepcopy
 from fractions import Fraction
 from typing import Any
@@ -23,7 +23,7 @@ from covenant_rules._common.diagnostics import (
     diagnostic,
     unknown_name_diagnostic,
 )
-from covenant_rules._common.language import say
+from covenant_rules._common.language import Text, say
 from covenant_rules._common.names import UnitKey, key_text
 from covenant_rules._engine.formula.quantity import unambiguous_text
 from covenant_rules._engine.model.terms import NO_MAXIMUM
@@ -39,6 +39,7 @@ from covenant_rules._load.rule_text.measure_uses import (
 from covenant_rules._load.rule_text.parser import parse_rule_text
 from covenant_rules._load.rule_text.reading_forms import quotable_title
 from covenant_rules._load.rule_text.retyping import read_back
+from covenant_rules._load.rule_text.shape import reason_to_confirm
 from covenant_rules._load.rule_text.statements import (
     Clause,
     Judgement,
@@ -59,6 +60,7 @@ __all__ = [
     "is_only_guessed",
     "is_untitled_ready",
     "measures_used_by",
+    "reason_left_open",
     "remove_rule",
     "replace_rule",
     "scored_criteria",
@@ -90,6 +92,7 @@ def apply_wording(
     The text becomes the `wording` of the criterion. Its measures get new ids, so that no figure that was
     reported for the old rule is taken for one of the new; measures that nothing uses any more are removed.
     A ready criterion becomes an ordinary one, and must have a `title` for that.
+    Where the words leave a choice, the criterion gets the key `review`; check its rule, and delete that key.
 
     Args:
         covenant: the dict that `definition` gives under `covenant`.
@@ -116,11 +119,22 @@ def apply_wording(
         if key_text(body.get("id")) == criterion:
             assumptions = replace_rule(changed, body, text)
             body.pop("review", None)  # it was about other words and another rule
+            if reason := reason_left_open(assumptions):
+                body["review"] = {"open": reason}
             if warnings is not None:
                 warnings += assumptions
             return changed
     ids = [key_text(body.get("id")) for body in scored_criteria(changed.get("contents"))]
     raise SpecError(unknown_name_diagnostic(NO_SUCH_CRITERION, None, criterion=criterion, ids=ids))
+
+
+def reason_left_open(warnings: Iterable[Diagnostic]) -> dict[str, str] | None:
+    """Return what a typed rule assumes, as `review.open` stores it; None if its *warnings* name nothing."""
+    reasons = [warning.values["reason"] for warning in warnings if warning.code == RULE_ASSUMES]
+    if not reasons:
+        return None
+    joined = Text.joined("; ", reasons)
+    return {"vi": joined.vi, "en": joined.en}
 
 
 def scored_criteria(nodes: object) -> Iterator[Document]:
@@ -400,6 +414,9 @@ def _read_with_grammar(
     if not writer.lines or not states_a_rule:
         raise NotUnderstoodError(Origin(), "clause", text)
     writer.notes += unused_word_notes(writer, text)
+    lines = [line.body for line in writer.lines]
+    if reason := reason_to_confirm({"points": writer.points, "wording": text, "lines": lines}):
+        writer.note(Origin(), reason)
     return writer
 
 

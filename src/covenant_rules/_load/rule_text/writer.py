@@ -71,6 +71,7 @@ class Writer:
     """The criterion *id* while it is written; *taken* are the ids of the measures of the covenant.
 
     *indicator* has the keys `indicator` and `with`, where they give the standard points in place of a line.
+    An import *quotes_cases* in its questions. Typed words keep the former titles, by which stored reports name them.
     """
 
     id: str
@@ -83,6 +84,7 @@ class Writer:
     notes: list[Note] = field(factory=list)
     not_applicable: NotApplicable | None = None
     indicator: Body = field(factory=dict)
+    quotes_cases: bool = False
 
     def keys(self) -> dict[str, Any]:
         """Return the keys of the criterion but for its lines; those without a value are None."""
@@ -206,6 +208,24 @@ def level_names(clauses: Sequence[Clause]) -> list[str]:
             name = f"{name} ({number})"
         names[name_key(name)] = name
     return list(names.values())
+
+
+def quoted_case_title(clause: Clause) -> str | None:
+    """Return a question that quotes the condition of a clause as it stands; None if another title serves.
+
+    “Nộp chậm trừ 1 điểm/ngày” (late: less 1 a day) asks “Số ngày: Nộp chậm” (days: late). The amount is left out, since
+    the question would contradict a later correction of it.
+    """
+    is_step = clause.rate is not None and clause.rate.is_step
+    if clause.origin.title or is_step or not clause.condition:
+        return None
+    unit = clause.rate.unit if clause.rate else ""
+    case = name_of(clause)
+    if case.count("(") > case.count(")"):  # the bracket closes after the amount
+        case = case.removeprefix("(") if case.startswith("(") else f"{case})"
+    if clause.lead and clause.lead not in case:
+        case = f"{clause.lead}: {case}"
+    return f"Số {unit or 'trường hợp'}: {case}"
 
 
 def count_title(clause: Clause, criterion: str) -> str:

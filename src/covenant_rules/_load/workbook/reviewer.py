@@ -43,11 +43,11 @@ from covenant_rules._load.rule_review.states import (
 from covenant_rules._load.rule_text.reading import reading_of, single_lines
 from covenant_rules._load.rule_text.target_sentence import has_blanks
 from covenant_rules._load.rule_text.typed import (
-    RULE_ASSUMES,
     SCORING_KEYS,
     is_only_guessed,
     is_untitled_ready,
     measures_used_by,
+    reason_left_open,
     replace_rule,
 )
 from covenant_rules._load.tabular.grid import Box, cell_text
@@ -123,7 +123,8 @@ class Reviewer:
 
     def _apply_row(self, row: ReviewRow, path: PathKey, criterion: Body) -> None:
         """Change *criterion* as a person asked in its row: first its words, then its rule, then its state."""
-        review = {**row.key[REVIEW]}  # the state as the row was written, which is updated below
+        # The state as the row was written, and what a rule typed on the worksheet Criteria leaves open.
+        review = {**row.key[REVIEW], **criterion.pop(REVIEW, {})}
         # Before this row is applied, any difference comes from an edit on the worksheet Criteria.
         on_criteria, in_row = fingerprint(criterion), row.key["shown"]
         has_rule_edited_elsewhere = not has_same_rule(on_criteria, in_row)
@@ -423,9 +424,8 @@ def _note_correction(review: Body, assumptions: Sequence[Diagnostic], *, was_ent
         review["open"] = _by_language(word("rule_review.corrected"))
     # What the new rule assumes keeps the row open. Other warnings, such as of a plan that is left out, are not
     # stored, since `review` is part of the digest that signed papers print.
-    reasons = [warning.values["reason"] for warning in assumptions if warning.code == RULE_ASSUMES]
-    if reasons:
-        review["open"] = _by_language(Text.joined("; ", reasons))
+    if reason := reason_left_open(assumptions):
+        review["open"] = reason
 
 
 def _with_other_criteria(examples: Text, other_ids: Sequence[str]) -> Text:

@@ -11,7 +11,7 @@ from attrs import frozen
 from covenant_rules._common.diagnostics import Diagnostic, Span, SpecError, diagnostic
 from covenant_rules._load.rule_text.shared_rule import split_reading
 from covenant_rules._load.rule_text.short_forms import text_around_shared_reference
-from covenant_rules._load.rule_text.typed import replace_rule
+from covenant_rules._load.rule_text.typed import reason_left_open, replace_rule
 from covenant_rules._load.tabular.grid import Box
 from covenant_rules._load.workbook.former_readings import check_former_reading
 
@@ -69,7 +69,7 @@ def apply_typed_rules(
         if by_clause:
             yield from check_former_reading(covenant, rule.criterion, rule.box, rule.line)
         try:
-            yield from replace_rule(
+            warnings = replace_rule(
                 covenant,
                 rule.criterion,
                 rule.box.text,
@@ -81,6 +81,10 @@ def apply_typed_rules(
             )
         except SpecError as error:
             yield from error.diagnostics
+            continue
+        yield from warnings
+        if reason := reason_left_open(warnings):
+            rule.criterion["review"] = {"open": reason}
 
 
 def replaced_lines(criterion: dict[str, Any], span: Span) -> Iterator[Diagnostic]:

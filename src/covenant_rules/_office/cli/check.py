@@ -15,6 +15,7 @@ from covenant_rules._common.progress import track_progress
 from covenant_rules._common.stages import stages_latest_first
 from covenant_rules._engine.compiled.bloc import Bloc
 from covenant_rules._engine.scoring.score import score
+from covenant_rules._engine.scoring.unconfirmed import as_if_confirmed
 from covenant_rules._load.folder_search import covenant_beside, folders_under
 from covenant_rules._load.loader import all_diagnostics, inspect_files
 from covenant_rules._load.year_files import Files, covenant_file_in
@@ -108,5 +109,5 @@ def _show_reports(bloc: Bloc, language: Language) -> None:
         if described_units and units <= described_units:
             continue
         described_units |= units
-        text = describe_reports(score(bloc, stage=stage), language=language)
+        text = describe_reports(score(as_if_confirmed(bloc), stage=stage), language=language)
         sys.stderr.write(without_control_characters(text) + "\n")

@@ -23,6 +23,7 @@ from covenant_rules._engine.compiled.bloc import Bloc
 from covenant_rules._engine.model.links import Links
 from covenant_rules._engine.scoring.report_checks import choose_stage
 from covenant_rules._engine.scoring.score import score
+from covenant_rules._engine.scoring.unconfirmed import as_source
 from covenant_rules._load.changed_files import FileHashes
 from covenant_rules._load.conversion import read
 from covenant_rules._load.links.movements import running_movements
@@ -140,7 +141,7 @@ def _next_office(
     if not offices(bloc):  # the bloc elects nobody
         return content, []
     try:
-        if not elects_other_officers(score(bloc, stage=stage or bloc.deciding_stage)):
+        if not elects_other_officers(score(as_source(bloc), stage=stage or bloc.deciding_stage)):
             return content, []
     except SpecError as error:  # who is elected is not known until the year is mended
         if not bloc.refusals:  # those were shown already

@@ -34,6 +34,7 @@ from covenant_rules._engine.scoring.report_checks import choose_stage
 from covenant_rules._engine.scoring.score import score
 from covenant_rules._engine.scoring.scorecard import Status
 from covenant_rules._engine.scoring.standing import Standings
+from covenant_rules._engine.scoring.unconfirmed import as_source
 from covenant_rules._load.links.movements import began_before
 from covenant_rules._load.office import find_office_file, read_office
 from covenant_rules._load.year_files import Files
@@ -195,7 +196,7 @@ class _Scorer:
         scored = []
         # Each earlier year is scored at the stage that matches the year it is compared with.
         for folder, year in zip(folders, _compared_years(years, len(folders)), strict=False):
-            last_year = _load(folder, self.language)
+            last_year = as_source(_load(folder, self.language))
             stage = _stage_before(last_year, year.stage)
             scored.append(self.standings(folder, last_year, stage, blocs=[]))
         if len(scored) == 1:

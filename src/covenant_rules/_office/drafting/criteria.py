@@ -194,7 +194,7 @@ class CriterionReader:
         writer.lines = [WrittenLine(writer.entered(sign, most or NO_MAXIMUM, self.id, item.title))]
 
     def _new_writer(self) -> Writer:
-        return Writer(self.id, self.item.title, self.item.worth, self.taken)
+        return Writer(self.id, self.item.title, self.item.worth, self.taken, quotes_cases=True)
 
     def _note(self, item: Item, key: str, *values: object) -> None:
         self.notes.append(Note(Origin(item.row), key, values))

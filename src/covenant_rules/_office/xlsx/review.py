@@ -20,12 +20,8 @@ from xlsxwriter.format import Format
 from covenant_rules._common.language import Language, number_text, say
 from covenant_rules._engine.compiled.covenant import Covenant, Criterion
 from covenant_rules._engine.compiled.titles import printed_number, upper_first
-from covenant_rules._explain.rules.methods import Method
 from covenant_rules._explain.rules.slot_rules import slot_rule_texts
-from covenant_rules._load.rule_review.alone import scorer_of
-from covenant_rules._load.rule_review.examples import example_texts
-from covenant_rules._load.rule_review.states import State, verdict_on
-from covenant_rules._load.rule_text.reading import reading_of
+from covenant_rules._load.rule_review.states import State, titles_above, verdict_on
 from covenant_rules._load.rule_text.shared_rule import (
     SharedRule,
     TargetReading,
@@ -36,6 +32,7 @@ from covenant_rules._load.rule_text.target_sentence import has_blanks
 from covenant_rules._load.rule_text.typed import scored_criteria
 from covenant_rules._load.workbook import review as layout
 from covenant_rules._load.workbook import shared_rules
+from covenant_rules._office.narrative.rule_descriptions import describe_rule
 from covenant_rules._office.xlsx.writer import (
     FONT,
     FORMATS,
@@ -49,7 +46,7 @@ _WIDTHS = {
     layout.NUMBER: 6,
     layout.POINTS: 6,
     layout.READING: 41,
-    layout.EXAMPLES: 24,
+    layout.EXAMPLES: 36,
     layout.STATE: 27,
     layout.CORRECTION: 28,
 }
@@ -109,7 +106,7 @@ def _rows(
     # Find the criteria that score a target in the same way. `targets` has each one's rule in words, applied or only
     # proposed, and None for a criterion without a target.
     targets = [target_reading(values, measures, _proposal(values)) for values in criteria]
-    above = [_titles_above(criterion, covenant) for criterion in covenant.criteria]
+    above = [titles_above(criterion, covenant) for criterion in covenant.criteria]
     rules = find_shared_rules(criteria, targets, [tuple(titles) for titles in above], language)
     rule_at = {position: rule for rule in rules for position in rule.members}
     rows = [
@@ -221,8 +218,6 @@ def _criterion_row(
     """Return the row of a criterion, still without its key and any reference to a shared rule."""
     # Whether the criterion is open or confirmed, and whether its wording and its rule agree.
     verdict = verdict_on(criterion, values, covenant)
-    # This computes the examples. It is None where the points depend on other units or on a registration.
-    scorer = scorer_of(criterion, covenant)
     proposal = _proposal(values)
     # `import` may have proposed a rule. It can be chosen as it is only if it has no blanks to fill.
     can_apply_proposal = bool(proposal) and not has_blanks(proposal)
@@ -233,15 +228,18 @@ def _criterion_row(
         state_lines.append(verdict.doubt.in_(language))
     if can_apply_proposal:
         state_lines.append(say("rule_review.proposal", language))
-    # The rule in sentences that can be typed back. A rule without such sentences is shown as the forms word it.
-    reading = reading_of(values, measures, language)
+    rule = describe_rule(criterion, values, covenant, measures, language)
+    reading = rule.reading
+    if not rule.can_be_typed:  # say on which worksheet it is changed instead
+        notice = "slot_not_typed" if slot_rule_texts(criterion, language) else "not_typed"
+        reading = f"{say(f'rule_review.{notice}', language)}\n{reading}".rstrip()
     cells = {
         layout.NUMBER: printed_number(criterion.id),
         layout.TITLE: criterion.title.vi,
         layout.POINTS: number_text(criterion.points, language),
         layout.WORDING: criterion.wording or "",
-        layout.READING: reading or "\n".join(_rule_as_on_forms(criterion, covenant, language)),
-        layout.EXAMPLES: "" if scorer is None else "\n".join(example_texts(scorer, language)),
+        layout.READING: reading,
+        layout.EXAMPLES: rule.examples,
         layout.STATE: "\n".join(map(upper_first, state_lines)),
         layout.CORRECTION: proposal,  # it counts only once it is edited or chosen
     }
@@ -249,39 +247,6 @@ def _criterion_row(
     is_open = verdict.state is State.OPEN or verdict.difference is not None
     choices = [choice for choice in layout.CHOICES if can_apply_proposal or choice != "proposed"]
     return ShownRow(cells, is_open, _state_labels(choices, language))
-
-
-def _titles_above(criterion: Criterion, covenant: Covenant) -> dict[str, str]:
-    """Return the titles of a criterion's content and headings, by their ids."""
-    titles = {}
-    for content in covenant.contents:
-        if any(other is criterion for other in content.criteria):
-            titles[str(content.id)] = content.title.vi
-    return titles | {heading.id: heading.title.vi for heading in criterion.headings}
-
-
-def _rule_as_on_forms(
-    criterion: Criterion, covenant: Covenant, language: Language
-) -> Iterator[str]:
-    """Yield the lines that describe a rule which the editable sentences cannot express.
-
-    They begin with a notice that it cannot be typed back. Then come the words of the units' forms, and the figures
-    asked for.
-    """
-    slot_rule = slot_rule_texts(criterion, language)
-    yield say("rule_review.slot_not_typed" if slot_rule else "rule_review.not_typed", language)
-    if criterion.slot is not None:  # each unit registers what is measured
-        yield say("rule_review.registered", language)
-        yield from slot_rule
-    method = Method(criterion, covenant, language)
-    yield from method.texts()
-    yield from method.limits()
-    names = dict.fromkeys(name for line in criterion.lines for name in line.measures)
-    titles = [
-        covenant.measures[name].title.in_(language) for name in names if name in covenant.measures
-    ]
-    if titles:
-        yield say("rule_review.asked", language, "; ".join(titles))
 
 
 def write_review(book: Book, rows: Sequence[ShownRow], language: Language) -> None:

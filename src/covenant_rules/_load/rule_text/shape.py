@@ -1,0 +1,67 @@
+"""Which rules that were read from an office's words are settled. A person confirms all others.
+
+No list of doubtful phrases is ever complete, so only the shape of the rule and of its words counts here. The grammar
+is not used, since every load of an imported covenant asks this again.
+"""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Iterable, Iterator, Mapping
+from fractions import Fraction
+from typing import Any
+
+_AMOUNT = re.compile(r"\d ?(?:điểm|đ)\b", re.IGNORECASE)  # “2 điểm” (2 points)
+# Words that end with an amount, or with what it is for: “1 điểm/lần” or “1 điểm cho mỗi hồ sơ” (for each file).
+_LAST_AMOUNT = re.compile(
+    r"(?:\d ?(?:điểm|đ)?|điểm(?: tối đa| chuẩn)?)(?: ?/[^,;.()\n]+| cho mỗi [^,;.()\n]+)?[\s.;)\]]*$",
+    re.IGNORECASE,
+)
+# A bracket with more in it than a heading's own “(20 điểm)” (20 points).
+_ASIDE = re.compile(r"\((?![\d., ]+(?:điểm|đ)\))", re.IGNORECASE)
+_COUNTING_RULES = ("core.per_case", "core.if_any")
+
+
+def reason_to_confirm(criterion: Mapping[str, Any], headings: Iterable[str] = ()) -> str | None:
+    """Return why a person must confirm the rule of *criterion*, as a key of the catalogue `drafting`; else None.
+
+    A rule is settled if it asks one question, if a penalty that is taken once takes all the standard points, and if
+    a count has no further words, neither in its row nor in the titles of the *headings* above it.
+
+    >>> late = {"penalty": "core.per_case", "with": {"each": 1}, "from": {"count": "late"}}
+    >>> criterion = {"points": 10, "lines": [late], "wording": "Mỗi lần chậm trừ 1 điểm"}
+    >>> reason_to_confirm(criterion) is None
+    True
+    >>> reason_to_confirm(criterion, ["Báo cáo (lần đầu chỉ nhắc nhở)"])
+    'further_words'
+    """
+    asking = [line for line in _lines(criterion.get("lines")) if "core.full" not in line.values()]
+    if all("core.graded" in line.values() for line in asking):  # a person enters all points
+        return None
+    if any(line.get("from") != asking[0].get("from") for line in asking):
+        return "several_questions"
+    standard = Fraction(str(criterion.get("points") or 0))
+    once = (line for line in asking if line.get("penalty") == "core.if_any")
+    if any(Fraction(str(line["with"]["lose"])) != standard for line in once):
+        return "once_or_each"
+    counts_cases = any(rule in line.values() for line in asking for rule in _COUNTING_RULES)
+    if counts_cases and (_has_further_words(criterion) or any(map(_ASIDE.search, headings))):
+        return "further_words"
+    return None
+
+
+def _lines(entries: Iterable[Mapping[str, Any]] | None) -> Iterator[Mapping[str, Any]]:
+    for entry in entries or ():
+        members = entry.get("sum") or entry.get("best_of")
+        yield from _lines(members) if members else [entry]
+
+
+def _has_further_words(criterion: Mapping[str, Any]) -> bool:
+    """Say whether words follow the last amount, or the first amount stands in brackets after other words."""
+    words = criterion.get("wording") or ""
+    if not _AMOUNT.search(words):  # the rule stands in the title
+        title = criterion.get("title") or ""
+        words = f"{title.get('vi') if isinstance(title, Mapping) else title}\n{words}"
+    before_amount = _AMOUNT.split(words)[0]
+    is_in_brackets = before_amount.count("(") > before_amount.count(")")
+    return is_in_brackets or not _LAST_AMOUNT.search(words)
