@@ -18,6 +18,7 @@ from covenant_rules_server.state.publications import publication_in_force
 from covenant_rules_server.state.reports import IN_NARROW_GAP, stored_reading
 from covenant_rules_server.state.snapshots import Snapshot
 from covenant_rules_server.state.sources import failures
+from covenant_rules_server.state.unconfirmed import unconfirmed_notices, unconfirmed_with_figures
 from covenant_rules_server.wording import spoken
 
 
@@ -54,7 +55,7 @@ def publication_until_mended(snapshot: Snapshot) -> Publication | None:
     """
     snapshot = snapshot.whole
     rules = snapshot.rules_with_facts
-    if not (rules.refusals or refused_forms(snapshot)):
+    if not (rules.refusals or refused_forms(snapshot) or unconfirmed_with_figures(snapshot)):
         return None
     if rules.failed or rules.lacks_awards or refused_decisions(snapshot):  # no paper can be written then
         return None
@@ -91,7 +92,14 @@ def what_to_mend(snapshot: Snapshot) -> list[str]:
 
 
 def check_results(snapshot: Snapshot) -> None:
-    """Refuse to give out new results while something is to be mended. The reasons are on the round's own page."""
+    """Refuse to give out new results while something is to be mended, or a rule that gives points to be confirmed."""
+    check_mended(snapshot)
+    if notices := unconfirmed_notices(snapshot):
+        raise RefusedError("\n".join(notices))
+
+
+def check_mended(snapshot: Snapshot) -> None:
+    """Refuse while something is to be mended. The reasons are on the round's own page."""
     notices = failures(snapshot.rules_with_facts)
     if what_to_mend(snapshot):
         notices.append(_("Còn số liệu, phiếu bầu hoặc quyết định phải sửa; Trưởng khối xem ở “Bảng chung”."))

@@ -1,0 +1,73 @@
+"""Rules that nobody has confirmed. Forms and the running board apply them as they were read, but they decide nothing."""
+
+from __future__ import annotations
+
+from typing import Any
+
+import covenant_rules as cr
+from attrs import evolve
+from django.utils.translation import gettext as _
+
+from covenant_rules_server.state import results
+from covenant_rules_server.state.caching import MAX_YEARS, cached
+from covenant_rules_server.state.snapshots import Snapshot
+from covenant_rules_server.wording import spoken
+
+NOT_CONFIRMED = "E984"
+
+
+@cached(MAX_YEARS)
+def unconfirmed_with_figures(snapshot: Snapshot) -> list[str]:
+    """Return the ids of the criteria whose unconfirmed rule would turn a figure of a round into points."""
+    if not snapshot.rules.unconfirmed:
+        return []
+    bloc, stage = results.current_bloc(snapshot)
+    awaiting = evolve(bloc.covenant, unconfirmed=snapshot.rules.unconfirmed)
+    try:
+        cr.score(evolve(bloc, covenant=awaiting), stage=stage)
+    except cr.SpecError as error:
+        if not is_about_unconfirmed(error):
+            raise
+        return error.diagnostics[0].values["criteria"].vi.split(", ")
+    return []
+
+
+def is_about_unconfirmed(error: cr.SpecError) -> bool:
+    """Say whether the library refused only because of rules that are still to be confirmed."""
+    return all(problem.code == NOT_CONFIRMED for problem in error.diagnostics)
+
+
+def unconfirmed_notices(snapshot: Snapshot) -> list[str]:
+    """Return the sentence that names those criteria and how to confirm them, if there are any."""
+    nodes = snapshot.rules.bloc.covenant.nodes
+    titles = [spoken(nodes[criterion].title) for criterion in unconfirmed_with_figures(snapshot)]
+    if not titles:
+        return []
+    notice = _(
+        "Điểm mới là tạm tính, vì chưa xác nhận cách tính của: {}. "
+        "Trưởng khối vào “Thiết lập”, bấm “Xác nhận các dòng chưa rõ”."
+    )
+    return [notice.format("; ".join(titles))]
+
+
+def record_as_source(bloc: cr.Bloc, stage: str) -> bytes:
+    """Return the record of a year for a later one to link to.
+
+    A row that the import of an earlier release called settled does not hold up that later year.
+    """
+    try:
+        return cr.record(bloc, stage=stage)
+    except cr.SpecError as error:
+        if not is_about_unconfirmed(error):
+            raise
+    parts = cr.definition(bloc)
+    _drop_reviews_without_question(parts["covenant"]["contents"])
+    settled = cr.load(parts.pop("covenant"), **parts, sources=bloc.sources)
+    return cr.record(evolve(settled, reports=bloc.reports, illustrative=bloc.illustrative), stage=stage)
+
+
+def _drop_reviews_without_question(nodes: list[dict[str, Any]]) -> None:
+    for node in nodes:
+        _drop_reviews_without_question(node.get("criteria") or [])
+        if (node.get("review") or {}).keys() == {"read"}:
+            del node["review"]
