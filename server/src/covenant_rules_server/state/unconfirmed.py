@@ -1,4 +1,4 @@
-"""Rules that nobody has confirmed. Forms and the running board apply them as they were read, but they decide nothing."""
+"""Rules that nobody has confirmed. Forms and the running board apply them as read, but they decide nothing."""
 
 from __future__ import annotations
 

@@ -12,19 +12,20 @@ from typing import Any
 
 from attrs import evolve, frozen
 
+from covenant_rules._engine.scoring.report_checks import choose_stage
 from covenant_rules._common.diagnostics import CovenantError, SpecError, diagnostic
 from covenant_rules._common.language import Text
 from covenant_rules._common.semantics import undone
 from covenant_rules._common.stages import FINAL, corrections_of_final, find_stage, stage_key
 from covenant_rules._compiler.documents.problems import Problems
 from covenant_rules._engine.awards.conclude import as_when_recorded
-from covenant_rules._engine.compiled.bloc import Bloc
+from covenant_rules._engine.compiled.bloc import Bloc, refusals_at
 from covenant_rules._engine.compiled.links import Extract
 from covenant_rules._engine.model.links import Links, Source
 from covenant_rules._engine.rules.registry import Registry
 from covenant_rules._engine.scoring.score import score
 from covenant_rules._engine.scoring.standing import Standings
-from covenant_rules._engine.scoring.unconfirmed import as_source
+from covenant_rules._engine.scoring.unconfirmed import as_if_confirmed, as_source, require_confirmed
 from covenant_rules._load.links.extraction import extract_results, needs_decisions
 from covenant_rules._load.links.vetoes import barred_units, gives_units_or_places, needs_vetoes
 from covenant_rules._load.links.visited import Recorded, Visited
@@ -194,12 +195,15 @@ class SourceFinder:
             return year
         if isinstance(year, Bloc):
             _pass_on_warnings(year, name, problems)
-            if (
-                year.refusals
-            ):  # they withhold the results of this year too, which is still read to its end
-                problems.add_error(SpecError(year.refusals), ("sources", name), key=True)
+            stage = source.stage or self._default_stage(year)
+            # They withhold the results of this year too, which is still read to its end.
+            if refusals := refusals_at(year, stage):
+                problems.add_error(SpecError(refusals), ("sources", name), key=True)
                 year = evolve(year, refusals=())
-            return score(as_source(year), stage=source.stage or self._default_stage(year))
+            stage = choose_stage(year, stage)
+            with problems.collecting_errors(("sources", name), key=True):
+                require_confirmed(as_source(year), stage)
+            return score(as_if_confirmed(year), stage=stage)
         raise TypeError(
             f"source `{name}` is of type {type(year).__name__}; "
             "wanted is a Bloc, Standings, a path, or the bytes of a record"
