@@ -12,7 +12,6 @@ from typing import Any
 
 from attrs import evolve, frozen
 
-from covenant_rules._engine.scoring.report_checks import choose_stage
 from covenant_rules._common.diagnostics import CovenantError, SpecError, diagnostic
 from covenant_rules._common.language import Text
 from covenant_rules._common.semantics import undone
@@ -23,6 +22,7 @@ from covenant_rules._engine.compiled.bloc import Bloc, refusals_at
 from covenant_rules._engine.compiled.links import Extract
 from covenant_rules._engine.model.links import Links, Source
 from covenant_rules._engine.rules.registry import Registry
+from covenant_rules._engine.scoring.report_checks import choose_stage
 from covenant_rules._engine.scoring.score import score
 from covenant_rules._engine.scoring.standing import Standings
 from covenant_rules._engine.scoring.unconfirmed import as_if_confirmed, as_source, require_confirmed

@@ -13,7 +13,6 @@ from functools import cached_property
 
 from attrs import evolve, frozen
 
-from covenant_rules._engine.scoring.unconfirmed import as_source
 from covenant_rules._common.language import Language
 from covenant_rules._common.stages import find_stage, is_half_year
 from covenant_rules._engine.compiled.baselines import (
@@ -34,6 +33,7 @@ from covenant_rules._engine.formula.units_of_measure import split_unit
 from covenant_rules._engine.scoring.evidence import evidence_of
 from covenant_rules._engine.scoring.score import score
 from covenant_rules._engine.scoring.standing import Standings
+from covenant_rules._engine.scoring.unconfirmed import as_source
 from covenant_rules._explain.account.outcomes import Outcome
 from covenant_rules._explain.account.phrases import format_change
 from covenant_rules._explain.rules.conditions import HUNDRED, PERCENT
