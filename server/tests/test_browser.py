@@ -1,5 +1,6 @@
 """A province lives through its year in a browser, by what is written on the pages and nothing else."""
 
+import gzip
 import json
 import re
 import shutil
@@ -10,11 +11,12 @@ from zipfile import ZipFile
 
 import covenant_rules as cr
 import pytest
+from django.contrib.auth.hashers import PBKDF2PasswordHasher
 from docx import Document
 
 from .conftest import SMALL, shared_file
 from .decree import month_of_work
-from .pages import PASSWORD
+from .pages import PASSWORD, text_of
 from .people import word_table
 from .processes import Remote, package, program
 
@@ -46,7 +48,7 @@ def enter(any_database, pytestconfig):
     )
     noise = []
 
-    def enter(link, name, *, keyboard=False, **screen):
+    def enter(link, name, *, keyboard=False, has_account=False, **screen):
         context = browser.new_context(**{"viewport": WIDE, **screen})
         context.set_default_timeout(PATIENCE)
         context.on("console", lambda message: noise.append(message.text))
@@ -57,6 +59,8 @@ def enter(any_database, pytestconfig):
         person = Person(context.new_page(), keyboard, pytestconfig.getoption("pictures"))
         person.page.on("dialog", lambda dialog: dialog.accept())
         person.page.goto(link)
+        if has_account:
+            return person.write("Tên đăng nhập", name).write("Mật khẩu", PASSWORD).press("Vào")
         if name in ("thu-ky", "so-a"):
             person.look("first-run" if name == "thu-ky" else "invitation")
         person.write("Họ và tên", name.title()).write("Tên đăng nhập", name)
@@ -723,3 +727,33 @@ def test_typed_figures_outlast_the_upload_of_a_damaged_file(enter, installation)
 
     head.page.locator("#figures .recover").click()
     assert [head.field(label).input_value() for label in ("Cải cách", "Chế độ")] == ["25", "9"]
+
+
+def test_a_row_that_release_0_25_called_settled_is_confirmed_and_gives_its_former_points(enter, installation):
+    """Both stored years have 20 and 29 points under a cap that reaches one of two clauses; one is published."""
+    server = installation()
+    server.data.mkdir()
+    stored = gzip.decompress((SMALL.parent / "several-lines-0.25.0.sqlite3.gz").read_bytes())
+    (server.data / "year.sqlite3").write_bytes(stored)
+    with server.connect() as database:
+        database.execute(
+            "UPDATE covenant_rules_server_member SET password = ?", [PBKDF2PasswordHasher().encode(PASSWORD, "salt")]
+        )
+        database.commit()
+    head = enter(server.start().url, "thu-ky", has_account=True)
+    notice = "chưa xác nhận cách tính của: Chế độ báo cáo"
+
+    head.page.goto(f"{server.url}/results/1")
+    head.see("20,00").see("29,00")
+    head.page.goto(f"{server.url}/rounds/1/papers")
+    assert "20,00" in text_of(head.download("Biên bản").read_bytes())
+
+    head.page.goto(f"{server.url}/rounds/3/")
+    head.see(notice).see("20,00")
+    expect(head.page.get_by_role("button", name="Công bố kết quả")).to_be_disabled()
+    head.press("Thiết lập", "Xác nhận các dòng chưa rõ").see("(Trừ tối đa 4 điểm)").see("là 20: 0 điểm")
+    expect(head.examine("open-rows").field("Chế độ báo cáo")).not_to_be_checked()
+    head.field("Chế độ báo cáo").check()
+    head.press("Lưu", "Áp dụng", "Bảng chung", "Tổng kết", "Công bố kết quả").see("Kết quả đã công bố").see(
+        "20,00"
+    ).see("29,00")

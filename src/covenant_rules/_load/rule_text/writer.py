@@ -225,6 +225,9 @@ def quoted_case_title(clause: Clause) -> str | None:
         case = case.removeprefix("(") if case.startswith("(") else f"{case})"
     if clause.lead and clause.lead not in case:
         case = f"{clause.lead}: {case}"
+    # “Mỗi báo cáo chậm” (each late report) already names what is counted: “Số báo cáo chậm”.
+    if not unit and (each := search_pattern(_EACH_FIRST, case)):
+        return f"Số {case[each.end() :]}"
     return f"Số {unit or 'trường hợp'}: {case}"
 
 

@@ -1,0 +1,189 @@
+"""A rule that nobody has confirmed turns no figure into points on any route, and blocks nothing else."""
+
+import shutil
+from pathlib import Path
+
+import polars as pl
+import pytest
+from tests.office.drafting.tables import as_csv
+from tests.office.output.reading import word_text
+
+import covenant_rules as cr
+from covenant_rules._office.cli import run
+
+from .review_worksheet import Workbook
+
+# Release 0.25.0 imported `TABLE` as these, and called both rows settled.
+STORED = Path(__file__).parent / "stored/several-lines-0.25.0.xlsx"
+RECORD = Path(__file__).parents[2] / "records/history/corrections/unconfirmed-rule-decides-nothing.json"
+CAP_UNDER_LIST = "- Mỗi lần chậm trừ 1 điểm\n- Không có báo cáo trừ 2 điểm\n(Trừ tối đa 4 điểm)"
+HEAD = ["STT", "Tiêu chí", "Điểm chuẩn", "Cách chấm"]
+TABLE = [HEAD, ["1", "Chế độ báo cáo", "10", CAP_UNDER_LIST], ["2", "Dự họp", "20", "Mỗi lần vắng trừ 2 điểm"]]
+FIGURES = {"1-1": 4, "1-2": 2, "2-1": 1}
+AS_READ = (10 - 4 * 1 - min(4, 2 * 2)) + (20 - 2)  # the cap reaches only the second clause
+ENTERED = {"points:1": 7, "2-1": 1}
+
+
+def imported(*further_rows):
+    return cr.import_table(as_csv([*TABLE, *further_rows])).definition()
+
+
+def confirmed(covenant):
+    for criterion in covenant["contents"][0]["criteria"]:
+        del criterion["review"]
+    return covenant
+
+
+def rows(figures):
+    return [{"unit": "a", **figures}]
+
+
+def by_score(covenant, figures, _folder):
+    return cr.score(cr.load(covenant, reports=rows(figures)))["a"].total
+
+
+def by_score_unit(covenant, figures, _folder):
+    return cr.score_unit(cr.load(covenant, reports=rows(figures)), "a").total.exact
+
+
+def by_evaluate(covenant, figures, _folder):
+    return cr.evaluate(cr.load(covenant).covenant, figures).points
+
+
+def by_frame(covenant, figures, _folder):
+    return pl.DataFrame(cr.score(cr.load(covenant), pl.DataFrame(rows(figures))))["total"][0]
+
+
+def by_long_frame(covenant, figures, _folder):
+    long = [{"unit": "a", "measure": name, "value": value} for name, value in figures.items()]
+    return pl.DataFrame(cr.score(cr.load(covenant), pl.DataFrame(long)))["total"][0]
+
+
+def by_bytes(covenant, figures, _folder):
+    return pl.DataFrame(cr.score(cr.load(covenant), pl.DataFrame(rows(figures)).write_csv().encode()))["total"][0]
+
+
+def by_batch(covenant, figures, folder):
+    pl.DataFrame(rows(figures)).write_parquet(folder / "in.parquet")
+    cr.batch(cr.load(covenant), folder / "in.parquet", folder / "out.parquet")
+    return pl.read_parquet(folder / "out.parquet")["total"][0]
+
+
+def by_record(covenant, figures, _folder):
+    return cr.verify(cr.record(cr.load(covenant, reports=rows(figures)))).standings["a"].total
+
+
+ROUTES = [by_score, by_score_unit, by_evaluate, by_frame, by_long_frame, by_bytes, by_batch, by_record]
+
+
+@pytest.mark.parametrize("route", ROUTES)
+def test_figures_are_refused_until_the_rule_is_confirmed(route, tmp_path):
+    with pytest.raises(cr.SpecError, match=r"E984.*\(1\): 1\n"):
+        route(imported(), FIGURES, tmp_path)
+    assert route(confirmed(imported()), FIGURES, tmp_path) == AS_READ
+
+
+@pytest.mark.parametrize("route", ROUTES)
+def test_an_open_row_blocks_nothing_where_its_points_are_entered_or_it_has_no_figure(route, tmp_path):
+    assert route(imported(), ENTERED, tmp_path) == 7 + 18
+    assert route(imported(), {"2-1": 1}, tmp_path) is None
+
+
+def test_agreed_points_take_the_place_of_figures_that_an_earlier_stage_reported():
+    covenant = {**imported(), "corrects": {"final": "self"}}
+    reports = [
+        {"unit": "a", "stage": "self", **FIGURES},
+        {"unit": "a", "stage": "final", "agreed:1": 7, "note": "Hội nghị"},
+    ]
+    bloc = cr.load(covenant, reports=reports)
+    assert cr.score(bloc, stage="final")["a"].total == 7 + 18
+    with pytest.raises(cr.SpecError, match="E984"):
+        cr.score(bloc, stage="self")
+
+
+def test_the_refusal_names_all_open_rows_with_figures_and_no_other():
+    covenant = imported(["3", "Kế hoạch", "5", "Nộp chậm trừ 1 điểm"], ["4", "Trực", "5", "Bỏ trực trừ 1 điểm"])
+    with pytest.raises(cr.SpecError, match=r"\(2\): 1, 4\n"):
+        cr.score(cr.load(covenant, reports=rows({**FIGURES, "4-1": 0})))
+
+
+@pytest.fixture
+def stored(tmp_path):
+    """The folder of the stored workbook, with figures."""
+    folder = tmp_path / "2026"
+    folder.mkdir()
+    shutil.copyfile(STORED, folder / "covenant.xlsx")
+    pl.DataFrame(rows(FIGURES)).write_csv(folder / "reports.csv")
+    return folder
+
+
+@pytest.mark.slow
+def test_commands_that_decide_refuse_and_the_others_mark_the_row(stored, tmp_path, capsys):
+    deciding = [["score"], ["explain", "--unit=a"], ["record", "--out", "r.json"], ["papers", "--out", "papers"]]
+    others = [["check"], ["sheet", "--out", "copy.xlsx"], ["form", "--out", "forms"], ["next-year", "--out", "2027"]]
+    for name, *options in (*deciding, *others):
+        paths = [option if option.startswith("--") else str(tmp_path / option) for option in options]
+        status = run([name, str(stored), *paths, "--lang", "en"])
+        printed = capsys.readouterr().err
+        is_refused = [name, *options] in deciding
+        assert (bool(status), "E984" in printed, "W906" in printed) == (is_refused, is_refused, True), printed
+    assert Workbook(tmp_path / "copy.xlsx").shown("1")["state"].startswith("To be confirmed")
+
+
+def test_a_stored_workbook_is_confirmed_in_its_own_cell_and_gives_its_former_points(stored):
+    before = cr.load(stored).covenant
+    assert before.unconfirmed == ("1",)
+    assert before.digest == "sha256:5134c87adb82c25bf832e9dd6f91ab6734e487083e7a3cf71b66f2fdd98566cf"
+
+    Workbook(stored / "covenant.xlsx").review("1", state="Confirmed")
+    assert cr.score(cr.load(stored))["a"].total == AS_READ
+
+
+def test_words_that_are_typed_on_the_worksheet_criteria_are_confirmed_on_review(tmp_path):
+    workbook = Workbook.imported(tmp_path, [("Báo cáo", "10", "")])
+    workbook.criterion("1", rule="Mỗi lần chậm trừ 1 điểm. Không có báo cáo trừ 2 điểm.")
+    assert workbook.load().covenant.unconfirmed == ("1",)
+    workbook.refresh()
+    workbook.review("1", state="Đã xác nhận")
+    assert workbook.load().covenant.unconfirmed == ()
+
+
+@pytest.mark.slow
+def test_a_stored_record_prints_as_it_was_decided_but_scores_no_new_figure():
+    standings = cr.verify(RECORD.read_bytes()).standings
+    assert standings["don-vi-1"].total == AS_READ
+    signed = word_text(cr.papers(standings)["giao-uoc.docx"])
+    assert "Mỗi lần vắng trừ 2 điểm" in signed
+    assert "chưa được xác nhận" not in signed
+    with pytest.raises(cr.SpecError, match="E984"):
+        cr.evaluate(standings.bloc, FIGURES)
+
+
+def linked_to(source):
+    total = cr.Criterion("total", "Last year", 100, rule="core.percentage")
+    links = {"sources": {"before": {}}, "figures": {"total": {"from": "before", "take": "total"}}}
+    covenant = cr.covenant_of("Later", [total], covenant="later")
+    units = {"covenant": "later", "units": [{"unit": "a", "title": "a"}]}
+    return cr.load(covenant, registrations=units, links=links, sources={"before": source})
+
+
+def test_only_a_row_that_was_once_called_settled_does_not_hold_up_a_later_year(stored):
+    later = cr.score(linked_to(cr.load(stored)))
+    assert later["a"].total == AS_READ
+
+    with pytest.raises(cr.SpecError, match="E984") as refusal:
+        linked_to(cr.load(imported(), reports=rows(FIGURES)))
+    assert refusal.value.bloc is not None  # the later year still opens
+
+
+def test_examples_show_each_count_alone_and_all_together():
+    (text,) = cr.describe_rules(cr.load(imported()), ["1"], language="en").values()
+    assert CAP_UNDER_LIST in text
+    assert text.partition("Examples:\n")[2].splitlines() == [
+        "No fault, no bonus: 10 points",
+        "Only (1) “Số lần chậm” is 2: 8 points",
+        "Only (1) “Số lần chậm” is 20: 0 points",
+        "Only (2) “Số trường hợp: Không có báo cáo” is 2: 6 points",
+        "Only (2) “Số trường hợp: Không có báo cáo” is 20: 6 points",
+        "At once, (1) is 20, (2) is 20: 0 points",
+    ]
