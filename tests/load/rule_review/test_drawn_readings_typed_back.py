@@ -101,7 +101,7 @@ def test_each_example_is_what_a_unit_would_get(covenant):
     scorer = scorer_of(bloc.covenant.nodes["1"], bloc.covenant)
     examples = examples_of(scorer)
 
-    assert 2 <= len(examples) <= 4
+    assert 2 <= len(examples) <= 2 + 2 * len(scorer.questions)
     for example in examples:
         figures = {
             question.symbol: question.quantity.format(answer, "vi") if question.is_choice else answer

@@ -14,6 +14,7 @@ from tests.load.rule_text.drawn_rules import CORE, around, only_criterion
 from tests.load.rule_text.worded import imported, totals
 
 import covenant_rules as cr
+from covenant_rules._engine.scoring.unconfirmed import as_if_confirmed
 from covenant_rules._load.rule_review.fingerprints import fingerprint
 from covenant_rules._load.rule_text.reading import reading_of
 from covenant_rules._office.cli import run
@@ -45,7 +46,7 @@ def open_rows(book):
 
 
 def points(book, number, answer):
-    bloc = book.load()
+    bloc = as_if_confirmed(book.load())
     (measure,) = {name for line in bloc.covenant.nodes[number].lines for name in line.measures}
     return cr.evaluate(bloc, {measure: answer}).card.criteria[number].points.exact
 
@@ -233,7 +234,7 @@ def test_forms_and_the_covenant_to_sign_carry_the_cautions(book):
         assert "lời quy định khác cách tính" in texts[LATE[0]]
         assert "Lưu ý" not in texts[BANDS[0]]
         assert "chưa được xác nhận" in texts[RANGES[0]]
-    assert signed[BANDS[0]].count("dưới 95%: 0 điểm") == 1
+    assert signed[BANDS[0]].startswith(f"Quy định: {BANDS[2]}")
     assert "\nCách tính áp dụng:\n" in signed[LATE[0]]
 
 

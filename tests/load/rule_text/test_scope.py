@@ -19,7 +19,7 @@ from covenant_rules._office.xlsx import review
 STANDARD = 30
 CAUSES = ("vắng họp", "đi muộn", "nộp sai mẫu")
 TWO_CLAUSES = "Mỗi báo cáo chậm trừ 1 điểm, mỗi báo cáo không gửi trừ 2 điểm, trừ tối đa 4 điểm"
-# Where a cap for all clauses stands, and whether that leaves only one reading.
+# Where a cap for all clauses stands, and whether it can be told from caps of their own.
 SHARED_CAPS = {
     "{clauses}, trừ tối đa {cap} điểm": False,
     "{clauses}; tối đa {cap} điểm": False,
@@ -41,7 +41,6 @@ class Sentence:
     amounts: list[int]
     own_cap: int | None
     shared_cap: int | None
-    is_certain: bool
 
     def points(self, counts):
         lost = [min(each * count, self.own_cap or STANDARD) for each, count in zip(self.amounts, counts, strict=True)]
@@ -62,8 +61,7 @@ def sentences(draw):
     clauses = first + "".join(draw(st.sampled_from([", ", "; ", " và ", ", còn "])) + other for other in others)
     shared_cap = draw(st.integers(6, 9)) if place in SHARED_CAPS else None
     words = place.format(clauses=clauses, cap=shared_cap)
-    is_certain = SHARED_CAPS.get(place, True) and not is_carried
-    return Sentence(words[0].upper() + words[1:], amounts, own_cap, shared_cap, is_certain)
+    return Sentence(words[0].upper() + words[1:], amounts, own_cap, shared_cap)
 
 
 @given(sentences())
@@ -72,7 +70,7 @@ def test_a_sentence_gives_the_rule_that_it_was_drawn_from(sentence):
     answers = [counts[: len(sentence.amounts)] for counts in ((0, 2, 0), (9, 0, 0), (0, 9, 9), (1, 1, 2), (9, 9, 9))]
 
     assert totals(draft.definition(), answers) == [*map(sentence.points, answers)]
-    assert is_listed(draft) != sentence.is_certain
+    assert is_listed(draft)
     assert "W905" not in {warning.code for warning in cr.load(draft.covenant.encode()).warnings}
 
 
@@ -106,7 +104,7 @@ def test_a_row_that_an_earlier_release_imported_keeps_its_lines_and_is_named():
     criterion["review"] = {"read": fingerprint(criterion)}
 
     assert totals(covenant, [(5, 2)]) == [1]
-    assert "W905" in {warning.code for warning in cr.load(covenant, registry=CORE).warnings}
+    assert cr.load(covenant, registry=CORE).covenant.unconfirmed == ("1",)
 
 
 def points_in(book):

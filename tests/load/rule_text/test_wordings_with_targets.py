@@ -10,6 +10,7 @@ from tests.office.drafting.tables import as_csv, rows_of
 
 import covenant_rules as cr
 from covenant_rules._engine.rules.registry import Registry
+from covenant_rules._engine.scoring.unconfirmed import as_if_confirmed
 
 REGISTERED = "Đạt chỉ tiêu đăng ký: 20 điểm. Vượt mỗi 1% cộng 0,5 điểm, tối đa 2 điểm. Thấp hơn mỗi 1% trừ 1 điểm"
 PLAN = "Đạt 100% kế hoạch được 20 điểm; cứ giảm 1% trừ 3 điểm"
@@ -23,7 +24,7 @@ def lines_of(result):
 def total(result, reports, targets):
     registrations = {"covenant": "bang-diem", "units": [{"unit": "a", "title": "Xã A", "targets": targets}]}
     bloc = cr.load(result.definition(), registry=Registry.of(), registrations=registrations, reports=reports)
-    card = cr.score(bloc)["a"].card
+    card = cr.score(as_if_confirmed(bloc))["a"].card
     assert card.unrounded.low == card.unrounded.high
     return card.unrounded.low
 
@@ -105,12 +106,12 @@ def test_a_bonus_inside_the_scale_is_earned_case_by_case():
     ("method", "title"),
     [
         ("Mỗi báo cáo trễ hạn trừ 1 điểm", "Số báo cáo trễ hạn"),
-        ("Vắng 01 buổi bị trừ 2 điểm", "Số buổi vắng"),
-        ("Chậm mỗi ngày trừ 5 điểm, trừ tối đa 10 điểm", "Số ngày chậm"),
-        ("không gửi báo cáo trừ 3 điểm/lần", "Số lần không gửi báo cáo"),
+        ("Vắng 01 buổi bị trừ 2 điểm", "Số trường hợp: Vắng 01 buổi"),
+        ("Chậm mỗi ngày trừ 5 điểm, trừ tối đa 10 điểm", "Số trường hợp: Chậm mỗi ngày"),
+        ("không gửi báo cáo trừ 3 điểm/lần", "Số lần: không gửi báo cáo"),
         ("Trừ 5 điểm/trường hợp, tối đa 10 điểm", "Kỷ luật: số trường hợp"),
         ("Mỗi vụ trừ 1 điểm nếu bị khởi tố", "Số vụ bị khởi tố"),
-        ("Nộp chậm: trừ 3 điểm", "Số lần nộp chậm"),
+        ("Nộp chậm: trừ 3 điểm", "Số trường hợp: Nộp chậm"),
         ("Mỗi lần hỏng thiết bị trừ 3 điểm", "Số lần hỏng thiết bị"),
     ],
 )

@@ -8,6 +8,7 @@ from fractions import Fraction
 from tests.office.drafting.tables import as_csv
 
 import covenant_rules as cr
+from covenant_rules._engine.scoring.unconfirmed import as_if_confirmed
 from covenant_rules._office.drafting.draft import Draft
 
 TITLE = "Giải quyết hồ sơ"
@@ -27,13 +28,13 @@ def imported(points: str, text: str, place: str = "method", section: str = "Chuy
 
 
 def totals(covenant: dict, answers: Sequence[Sequence[object]]) -> list[Fraction]:
-    """Return the exact points for each list of answers, given in the order of the measures."""
+    """Return the exact points for each list of answers, given in the order of the measures, once all is confirmed."""
     reports = [
         {"unit": f"u{number}", "measure": measure, "value": value}
         for number, values in enumerate(answers)
         for measure, value in zip(covenant["measures"], values, strict=True)
     ]
-    standings = cr.score(cr.load(covenant, registry=cr.Registry.of(), reports=reports))
+    standings = cr.score(as_if_confirmed(cr.load(covenant, registry=cr.Registry.of(), reports=reports)))
     return [standings[f"u{number}"].card.unrounded.exact for number in range(len(answers))]
 
 
