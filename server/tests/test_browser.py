@@ -749,7 +749,7 @@ def test_a_row_that_release_0_25_called_settled_is_confirmed_and_gives_its_forme
     assert "20,00" in text_of(head.download("Biên bản").read_bytes())
 
     head.page.goto(f"{server.url}/rounds/3/")
-    head.see(notice).see("20,00")
+    head.see(notice).see(re.compile(r"Xã A\s+20\s"))
     expect(head.page.get_by_role("button", name="Công bố kết quả")).to_be_disabled()
     head.press("Thiết lập", "Xác nhận các dòng chưa rõ").see("(Trừ tối đa 4 điểm)").see("là 20: 0 điểm")
     expect(head.examine("open-rows").field("Chế độ báo cáo")).not_to_be_checked()

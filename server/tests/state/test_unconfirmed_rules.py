@@ -5,7 +5,8 @@ import pytest
 
 from covenant_rules_server.models import Publication, Year
 
-from ..uploaded_tables import HOURS, open_table
+from ..people import account, upload
+from ..uploaded_tables import HOURS, open_table, table
 
 pytestmark = pytest.mark.slow
 
@@ -62,3 +63,16 @@ def test_typed_words_of_several_parts_open_their_row(any_database, database):
     head, _ = open_table(HOURS)
     head.change("setup/criteria/1", {"wording": WORDS})
     assert WORDS in head.get("setup/open-rows").text
+
+
+def test_a_row_that_was_stored_as_settled_does_not_hold_up_the_next_year(any_database, database):
+    covenant = cr.import_table(table(f"Báo cáo;10;{WORDS}", HOURS).read()).definition()
+    del covenant["contents"][0]["criteria"][0]["review"]["open"]  # as release 0.25.0 wrote it
+    head = account("thu-ky", (None, "admin", ""))
+    bloc = head.open_year("Khối", covenant=upload("covenant.yaml", cr.load(covenant).texts["covenant.yaml"]))
+    head.change("setup/units", {"names": "Xã A"})
+    head.fill("xa-a", FIGURES, "theo sổ")
+
+    assert NOTICE in head.get("papers").text
+    head.post("next-year")
+    assert bloc.year.successors.exists()

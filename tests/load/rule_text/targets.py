@@ -6,6 +6,7 @@ from tests.load.rule_text.drawn_rules import CORE
 from tests.office.drafting.tables import as_csv, rows_of
 
 import covenant_rules as cr
+from covenant_rules._engine.scoring.unconfirmed import as_if_confirmed
 from covenant_rules._office.drafting.draft import import_table
 
 
@@ -18,7 +19,7 @@ def points(covenant, results, target=None):
     reports = [{"unit": name, "measure": measure, "value": result} for name, result in zip(names, results, strict=True)]
     registrations = {"covenant": covenant["covenant"], "units": units}
     bloc = cr.load(covenant, registry=CORE, registrations=registrations, reports=reports)
-    standings = cr.score(bloc)
+    standings = cr.score(as_if_confirmed(bloc))
     return [standings[name].card.unrounded.exact for name in names]
 
 

@@ -213,7 +213,7 @@ def test_an_edit_refuses_no_filled_form_and_lapses_no_review(tmp_path):
 
     assert cr.score(after)["xa-a"].card.unrounded.exact == 40 - 3 * 2 + 50
     assert [warning.code for warning in after.warnings] == [warning.code for warning in before.warnings]
-    assert after.covenant.nodes["1"].is_read_whole
+    assert after.covenant.unconfirmed == ()
 
 
 def test_a_copy_takes_the_rule_but_not_the_documents():

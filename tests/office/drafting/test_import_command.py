@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import re
 import zipfile
 from fractions import Fraction
 from pathlib import Path
@@ -18,6 +19,7 @@ from tests.support.shared import shared_file
 from covenant_rules._engine.compiled.covenant import Effect
 from covenant_rules._engine.formula.quantity import Unit
 from covenant_rules._engine.scoring.score import score
+from covenant_rules._engine.scoring.unconfirmed import as_if_confirmed
 from covenant_rules._load.loader import load
 from covenant_rules._load.scoring_tables.numbering import split_label
 from covenant_rules._load.scoring_tables.words import PATTERNS
@@ -50,7 +52,7 @@ def total(folder: Path, answers: dict[str, object]) -> Fraction:
         choices = {Unit.LEVEL: measure.quantity.names, Unit.YES_NO: ("Không", "Có")}.get(measure.quantity.unit, (0,))
         person.cell(book, key, unit=UNIT).value = answers.get(key, choices[-1 if key in awarded else 0])
     form.write_bytes(person.saved(book))
-    return score(load(folder, reports=form.parent))[UNIT].total
+    return score(as_if_confirmed(load(folder, reports=form.parent)))[UNIT].total
 
 
 @pytest.mark.parametrize(("name", "pattern"), PATTERNS.items())
@@ -58,6 +60,7 @@ def test_each_pattern_finds_its_example(name, pattern):
     assert pattern.search(pattern.example), name
 
 
+OF_SHAPE = "several parts|taken once, however|further words"
 HEAD = ("TT", "Nội dung", "Đơn vị tính", "Điểm", "Cách chấm")  # what is no column of ours is passed over
 KEPT = (("I", "Họp", "", "40", ""), ("1", "Dự họp", "", "40", "Khối chấm"), ("II", "Vi phạm", "", "", ""))
 
@@ -65,7 +68,7 @@ KEPT = (("I", "Họp", "", "40", ""), ("1", "Dự họp", "", "40", "Khối ch�
 @pytest.mark.parametrize(
     ("points", "how", "line", "open_"),
     [
-        ("-5", "", "penalty: core.if_any, with: {lose: 5}", 0),
+        ("-5", "", "penalty: core.if_any, with: {lose: 5}", 1),
         ("-2", "Mỗi vụ trừ 0,5 điểm", "penalty: core.per_case, at_most: 2, with: {each: 0.5}", 0),
         ("", "Trừ 0,5 điểm/vụ, tối đa trừ 2 điểm", "penalty: core.per_case, at_most: 2, with: {each: 0.5}", 0),
         ("", "Chậm dưới 5 ngày trừ 1 điểm, từ 5 ngày trừ 2 điểm", "penalty: core.levels", 0),
@@ -162,7 +165,8 @@ def test_the_real_table(tmp_path, capsys):
     assert all(sum(one.points for one in content.criteria) == content.points for content in covenant.contents)
     assert [len(content.criteria) for content in covenant.contents] == [9 + 4 + 11 + 2, 2, 3, 3, 2]
     assert said.startswith("The table prints a total of 100; a perfect unit gets 100 before bonuses: they agree.")
-    assert [line.split(":")[0].strip() for line in said.splitlines() if line.startswith("  ")] == [
+    doubts = [line for line in said.splitlines() if line.startswith("  ") and not re.search(OF_SHAPE, line)]
+    assert [line.split(":")[0].strip() for line in doubts] == [
         "11",
         "19",
         "21",
@@ -175,9 +179,8 @@ def test_the_real_table(tmp_path, capsys):
         "147",
     ]
     rows = openpyxl.load_workbook(folder / "covenant.xlsx")["Criteria"].iter_rows(values_only=True)
-    assert (
-        sum(str(cell).startswith("CHƯA RÕ: ") for row in rows for cell in row) == 8
-    )  # rows 78 and 81 share a criterion
+    # Nearly every criterion of this table has a list of penalties.
+    assert sum(str(cell).startswith("CHƯA RÕ: ") for row in rows for cell in row) == len(covenant.unconfirmed) == 32
 
 
 @pytest.mark.slow
@@ -188,7 +191,9 @@ def test_the_yaml_for_those_who_ask_for_it_says_the_same(tmp_path):
         for name, options in (("workbook", ()), ("yaml", ("--yaml",)))
     )
     assert evolve(found, digest="") == evolve(written, digest="")
-    assert (tmp_path / "yaml/covenant.yaml").read_text(encoding="utf-8").count("CHƯA RÕ: ") == 11
+    assert (tmp_path / "yaml/covenant.yaml").read_text(encoding="utf-8").count(
+        "CHƯA RÕ: "
+    ) == 11 + 32  # doubts, and shapes
 
 
 @pytest.mark.slow

@@ -13,6 +13,7 @@ from tests.load.rule_review.review_worksheet import Workbook
 from tests.load.rule_text.drawn_rules import CORE
 
 import covenant_rules as cr
+from covenant_rules._engine.scoring.unconfirmed import as_if_confirmed
 from covenant_rules._load.rule_text.typed import scored_criteria
 from covenant_rules._office.cli import run
 
@@ -73,7 +74,7 @@ def total(book):
         registrations={"covenant": covenant["covenant"], "units": units},
         reports=b"unit,1-1,2-1,3-1,4\nan,22,400,5,0",
     )
-    return cr.score(bloc)["an"].total
+    return cr.score(as_if_confirmed(bloc))["an"].total
 
 
 @pytest.mark.parametrize(("words", "rule"), [(WORDS, IN_PROPORTION), (WITH_EXCEPTION, "theo quy tắc chung")])

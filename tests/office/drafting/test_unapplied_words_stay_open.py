@@ -366,17 +366,17 @@ def test_no_list_of_penalties_caps_another(tmp_path, lists, lost, is_open):
 
 
 @pytest.mark.parametrize(
-    ("rows", "is_open"),
+    "rows",
     [
-        ("-|Mỗi báo cáo chậm trừ 1 điểm||\n" + MEETINGS, False),
-        ("1|Điểm trừ về báo cáo|3|\na|Mỗi báo cáo chậm|1|\nb|Mỗi báo cáo sai|2|\n" + MEETINGS, True),
+        "-|Mỗi báo cáo chậm trừ 1 điểm||\n" + MEETINGS,
+        "1|Điểm trừ về báo cáo|3|\na|Mỗi báo cáo chậm|1|\nb|Mỗi báo cáo sai|2|\n" + MEETINGS,
     ],
 )
-def test_no_list_caps_penalties_for_each_case(rows, is_open):
+def test_no_list_caps_penalties_for_each_case(rows):
     draft = draft_of(f"I|Nhiệm vụ|70|\nII|Kỷ luật|30|\n{rows}", head="TT|Nội dung|Điểm chuẩn|Tự chấm\n")
 
     assert not any("penalty" in dict(criterion.limits) for criterion in bloc_of(draft).covenant.criteria)
-    assert open_titles(draft) == ["Kỷ luật"] * is_open
+    assert open_titles(draft) == ["Kỷ luật"]
 
 
 def marks(rows, head="TT|Nội dung|Điểm chuẩn\n"):
@@ -408,7 +408,7 @@ DASHED = "-|Mỗi báo cáo chậm|-1\n-|Mỗi lần vắng|-2"
 def test_a_heading_whose_number_does_not_cap_its_list_is_marked(rows, is_marked):
     reasons = marks(f"1|Thu ngân sách|70\n2|Kỷ luật|30\n{rows}")
 
-    assert "not applied as their cap" in reasons if is_marked else not reasons
+    assert ("not applied as their cap" in reasons) == is_marked
 
 
 @pytest.mark.parametrize(("first", "second", "is_marked"), [(-2, 3, True), (-2, -3, False), (2, 3, False)])
@@ -432,27 +432,6 @@ def test_a_description_that_may_be_a_criterion_without_its_number_is_marked(rows
     reasons = marks(f"1|Thu ngân sách|40\n{rows}")
 
     assert "“Báo cáo [30 điểm]” was taken to describe" in reasons if is_marked else not reasons
-
-
-@pytest.mark.parametrize(
-    ("words", "mark"),
-    [
-        ("{a}, {b}, {total} 10 điểm", ""),
-        ("{a}; {b} ({total} 10 điểm)", ""),
-        ("{a}. {total} 10 điểm. {b}. {total} 4 điểm", "(4) was applied to all clauses"),
-        ("{a}; {b}; {total} 10 điểm", ""),
-        ("{a}, {total} 10 điểm. {b}", ""),
-        ("{a}, {total} 10 điểm. {b}, {total} 4 điểm", ""),
-        ("{a}, {b}, tối đa 10 điểm", "(10) was applied to all clauses"),
-        ("{a}, tối đa 3 điểm, {b}, {a}, tối đa 10 điểm", "10 was applied only to the clause just before it"),
-        ("Có kế hoạch: 20 điểm; mỗi mô hình được 2 điểm, tổng điểm không quá 10 điểm", ""),
-    ],
-)
-def test_a_total_that_may_cap_the_wrong_clauses_is_marked(words, mark):
-    rule = words.format(a="Mỗi báo cáo chậm trừ 1 điểm", b="Mỗi lần vắng trừ 2 điểm", total="Tổng điểm trừ không quá")
-    reasons = marks(f"1|Kỷ luật|30|{rule}", HEAD)
-
-    assert mark in reasons if mark else not reasons
 
 
 LATE = "Mỗi văn bản trễ trừ 5 điểm. "

@@ -30,6 +30,7 @@ from covenant_rules_server.state.refusals import what_to_mend
 from covenant_rules_server.state.rounds_due import due_round, rounds_under_way
 from covenant_rules_server.state.snapshots import Snapshot
 from covenant_rules_server.state.targets import lacks_targets
+from covenant_rules_server.state.unconfirmed import unconfirmed_with_figures
 
 UNCONFIRMED = "W906"  # criteria whose rule is still to be confirmed
 
@@ -266,6 +267,8 @@ class _RoundAgenda:
             return
         if snapshot.rules_with_facts.refusals or what_to_mend(snapshot):
             yield Todo(Action.MEND, round_)
+        if self.access.is_head and unconfirmed_with_figures(snapshot):
+            yield Todo(Action.SETTLE_ROWS, round_)
         if lacks_head(snapshot):
             yield Todo(Action.NAME_HEAD, round_)
         if waiting_units := results.awaiting_facts(snapshot):
