@@ -112,8 +112,8 @@ def _difference_and_doubt(
 def _doubt_of_shape(
     criterion: Criterion, written: Mapping[str, Any], covenant: Covenant
 ) -> Text | None:
-    reason = reason_to_confirm(written, titles_above(criterion, covenant).values())
-    return None if reason is None else word(f"drafting.{reason}")
+    note = reason_to_confirm(written, titles_above(criterion, covenant).values())
+    return None if note is None else note.reason
 
 
 def titles_above(criterion: Criterion, covenant: Covenant) -> dict[str, str]:

@@ -11,6 +11,8 @@ from collections.abc import Iterable, Iterator, Mapping
 from fractions import Fraction
 from typing import Any
 
+from covenant_rules._load.rule_text.statements import Note, Origin
+
 _AMOUNT = re.compile(r"\d ?(?:điểm|đ)\b", re.IGNORECASE)  # “2 điểm” (2 points)
 # Words that end with an amount, or with what it is for: “1 điểm/lần” or “1 điểm cho mỗi hồ sơ” (for each file).
 _LAST_AMOUNT = re.compile(
@@ -22,8 +24,8 @@ _ASIDE = re.compile(r"\((?![\d., ]+(?:điểm|đ)\))", re.IGNORECASE)
 _COUNTING_RULES = ("core.per_case", "core.if_any")
 
 
-def reason_to_confirm(criterion: Mapping[str, Any], headings: Iterable[str] = ()) -> str | None:
-    """Return why a person must confirm the rule of *criterion*, as a key of the catalogue `drafting`; else None.
+def reason_to_confirm(criterion: Mapping[str, Any], headings: Iterable[str] = ()) -> Note | None:
+    """Return why a person must confirm the rule of *criterion*; None if nobody need.
 
     A rule is settled if it asks one question, if a penalty that is taken once takes all the standard points, and if
     a count has no further words, neither in its row nor in the titles of the *headings* above it.
@@ -32,22 +34,24 @@ def reason_to_confirm(criterion: Mapping[str, Any], headings: Iterable[str] = ()
     >>> criterion = {"points": 10, "lines": [late], "wording": "Mỗi lần chậm trừ 1 điểm"}
     >>> reason_to_confirm(criterion) is None
     True
-    >>> reason_to_confirm(criterion, ["Báo cáo (lần đầu chỉ nhắc nhở)"])
-    'further_words'
+    >>> reason_to_confirm(criterion, ["Báo cáo (lần đầu chỉ nhắc nhở)"]).key
+    'words_in_heading'
     """
     asking = [line for line in _lines(criterion.get("lines")) if "core.full" not in line.values()]
     if all("core.graded" in line.values() for line in asking):  # a person enters all points
         return None
     if any(line.get("from") != asking[0].get("from") for line in asking):
-        return "several_questions"
+        return Note(Origin(), "several_questions")
     standard = Fraction(str(criterion.get("points") or 0))
     once = (line for line in asking if line.get("penalty") == "core.if_any")
     if any(Fraction(str(line["with"]["lose"])) != standard for line in once):
-        return "once_or_each"
-    counts_cases = any(rule in line.values() for line in asking for rule in _COUNTING_RULES)
-    if counts_cases and (_has_further_words(criterion) or any(map(_ASIDE.search, headings))):
-        return "further_words"
-    return None
+        return Note(Origin(), "once_or_each")
+    if not any(rule in line.values() for line in asking for rule in _COUNTING_RULES):
+        return None  # one choice among the office's own levels, one scale, or one proportion
+    # The row does not show its heading, so the note quotes that.
+    if heading := next(filter(_ASIDE.search, headings), None):
+        return Note(Origin(), "words_in_heading", (heading,))
+    return Note(Origin(), "further_words") if _has_further_words(criterion) else None
 
 
 def _lines(entries: Iterable[Mapping[str, Any]] | None) -> Iterator[Mapping[str, Any]]:

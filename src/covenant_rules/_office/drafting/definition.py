@@ -143,10 +143,10 @@ class DefinitionBuilder:
             above = [*headings, body["title"]]
             criteria = [self._with_shape_questions(node, items, above) for node in body["criteria"]]
             return Noted({**body, "criteria": criteria}, entry.notes)
-        reason = reason_to_confirm(plain_values(body), headings)
-        if reason is None:
+        note = reason_to_confirm(plain_values(body), headings)
+        if note is None:
             return entry
-        question = question_about(items[body["id"]], reason)
+        question = Question(items[body["id"]], note.reason)
         self.questions.append(question)
         return Noted(body, [*entry.notes, _open_note(question)])
 
