@@ -142,6 +142,7 @@ def cautioned(bloc):
 
 def test_a_page_names_the_question_of_each_rule_and_of_its_numbers(head):
     open_table(head, '1;Báo cáo;10;"Mỗi báo cáo chậm trừ 2 điểm. Mỗi số liệu sai trừ 1 điểm."')
+    head.change("setup/open-rows", {"row-0": "on"})
     page = head.get("setup/criteria/1").main
 
     assert [legend.text for legend in page.xpath(".//legend")] == ["Số báo cáo chậm", "Số số liệu sai"]
@@ -154,7 +155,7 @@ def test_a_proposal_is_shown_outlives_another_edit_and_can_be_taken(head):
     words = "Lỗi nhẹ trừ 2 điểm, lỗi nặng trừ 5 điểm (chỉ trừ theo mức cao nhất)"
     bloc = open_table(head, f"1;Sự cố;10;{words}")
     head.change("setup/criteria/1", {"ceiling": "10", "words_only": "on"})
-    assert "Hỏi “Số lần lỗi nặng”" in head.get("setup/criteria/1").text
+    assert "Hỏi “Số trường hợp: lỗi nặng”" in head.get("setup/criteria/1").text
 
     head.change("setup/criteria/1", {"way": "proposed"})
     criterion = draft_of(bloc.year).rules.bloc.covenant.nodes["1"]

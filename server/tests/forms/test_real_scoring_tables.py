@@ -83,7 +83,8 @@ def test_criteria_that_may_not_apply_are_settled_on_their_pages(head):
     bloc = open_table(head, "hai-phong.docx")
     pages = open_criteria(head)
     for page in pages:
-        head.change(page, {"not_applicable": "full"})
+        boxes = head.get(page).main.xpath(".//input[starts-with(@name, 'row-')]/@name")
+        head.change(page, {"not_applicable": "full", **dict.fromkeys(boxes, "on")})
     assert draft_of(bloc.year).open_rows == []
     criterion = draft_of(bloc.year).rules.bloc.covenant.nodes[pages[-1].rpartition("/")[2]]
     head.fill("a", {f"not_applicable:{criterion.id}": "có"}, "không được giao")

@@ -120,7 +120,12 @@ def stored(tmp_path):
 @pytest.mark.slow
 def test_commands_that_decide_refuse_and_the_others_mark_the_row(stored, tmp_path, capsys):
     deciding = [["score"], ["explain", "--unit=a"], ["record", "--out", "r.json"], ["papers", "--out", "papers"]]
-    others = [["check"], ["sheet", "--out", "copy.xlsx"], ["form", "--out", "forms"], ["next-year", "--out", "2027"]]
+    others = [
+        ["check"],
+        ["sheet", "--out", "copy.xlsx"],
+        ["form", "--out", "forms"],
+        ["next-year", "--edition=2", "--out", "2027"],
+    ]
     for name, *options in (*deciding, *others):
         paths = [option if option.startswith("--") else str(tmp_path / option) for option in options]
         status = run([name, str(stored), *paths, "--lang", "en"])
@@ -161,7 +166,7 @@ def test_a_stored_record_prints_as_it_was_decided_but_scores_no_new_figure():
 
 def linked_to(source):
     total = cr.Criterion("total", "Last year", 100, rule="core.percentage")
-    links = {"sources": {"before": {}}, "figures": {"total": {"from": "before", "take": "total"}}}
+    links = {"sources": {"before": {}}, "figures": {"total": {"from": "before", "take": "points"}}}
     covenant = cr.covenant_of("Later", [total], covenant="later")
     units = {"covenant": "later", "units": [{"unit": "a", "title": "a"}]}
     return cr.load(covenant, registrations=units, links=links, sources={"before": source})

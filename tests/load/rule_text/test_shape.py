@@ -24,7 +24,6 @@ TO_CONFIRM = {
     f"{EACH}. Không có báo cáo trừ 2 điểm.": "several parts",
     f"Trừ tối đa 4 điểm: {EACH.lower()}, mỗi lần vắng trừ 2 điểm": "several parts",
     "Ban hành đúng hạn: 6 điểm; ban hành chậm: 4 điểm": "several parts",
-    "Lỗi nhẹ trừ 2 điểm; lỗi nặng trừ 5 điểm": "several parts",
     "Nộp chậm trừ 2 điểm": "taken once",
     f"{EACH} (lần đầu chỉ nhắc nhở)": "further words",
     "Có mua bảo hiểm (không mua bị trừ 10 điểm)": "further words",
