@@ -65,14 +65,25 @@ def test_typed_words_of_several_parts_open_their_row(any_database, database):
     assert WORDS in head.get("setup/open-rows").text
 
 
-def test_a_row_that_was_stored_as_settled_does_not_hold_up_the_next_year(any_database, database):
+@pytest.fixture
+def stored_year(any_database, database):
     covenant = cr.import_table(table(f"Báo cáo;10;{WORDS}", HOURS).read()).definition()
     del covenant["contents"][0]["criteria"][0]["review"]["open"]  # as release 0.25.0 wrote it
     head = account("thu-ky", (None, "admin", ""))
     bloc = head.open_year("Khối", covenant=upload("covenant.yaml", cr.load(covenant).texts["covenant.yaml"]))
     head.change("setup/units", {"names": "Xã A"})
     head.fill("xa-a", FIGURES, "theo sổ")
+    return head, bloc
 
+
+def test_an_edit_of_its_title_does_not_confirm_a_row_that_was_stored_as_settled(stored_year):
+    head, _ = stored_year
+    head.change("setup/criteria/1", {"name": "Chế độ báo cáo"})
+    assert "chưa xác nhận cách tính của: Chế độ báo cáo." in head.get("papers").text
+
+
+def test_a_row_that_was_stored_as_settled_does_not_hold_up_the_next_year(stored_year):
+    head, bloc = stored_year
     assert NOTICE in head.get("papers").text
     head.post("next-year")
     assert bloc.year.successors.exists()

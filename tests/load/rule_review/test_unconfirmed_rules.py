@@ -144,6 +144,11 @@ def test_a_stored_workbook_is_confirmed_in_its_own_cell_and_gives_its_former_poi
     assert cr.score(cr.load(stored))["a"].total == AS_READ
 
 
+def test_an_edit_of_its_title_does_not_confirm_a_stored_row(stored):
+    Workbook(stored / "covenant.xlsx").review("1", title="Báo cáo")
+    assert cr.load(stored).covenant.unconfirmed == ("1",)
+
+
 def test_words_that_are_typed_on_the_worksheet_criteria_are_confirmed_on_review(tmp_path):
     workbook = Workbook.imported(tmp_path, [("Báo cáo", "10", "")])
     workbook.criterion("1", rule="Mỗi lần chậm trừ 1 điểm. Không có báo cáo trừ 2 điểm.")

@@ -52,6 +52,7 @@ class Verdict:
     state: State
     difference: Text | None = None
     doubt: Text | None = None
+    was_settled: bool = False  # it is open, although the import that wrote it asked nothing
 
 
 def verdict_on(criterion: Criterion, written: Mapping[str, Any], covenant: Covenant) -> Verdict:
@@ -66,9 +67,7 @@ def verdict_on(criterion: Criterion, written: Mapping[str, Any], covenant: Coven
     doubt = _text(review.get("open"))
     difference = None
 
-    if is_as_imported:  # an earlier release may have asked nothing about it
-        doubt = doubt or _doubt_of_shape(criterion, written, covenant)
-    else:
+    if not is_as_imported:
         difference, new_doubt = _difference_and_doubt(
             criterion, covenant, review, current, is_confirmed=is_confirmed
         )
@@ -83,6 +82,9 @@ def verdict_on(criterion: Criterion, written: Mapping[str, Any], covenant: Coven
         return Verdict(State.CONFIRMED, difference)
     if difference or doubt:
         return Verdict(State.OPEN, difference, doubt)
+    # An earlier import asked nothing about the shape. Nor does an edit of the title answer that question.
+    if review.get("read") and (doubt := _doubt_of_shape(criterion, written, covenant)):
+        return Verdict(State.OPEN, doubt=doubt, was_settled=True)
     return Verdict(State.ENTERED if _is_entered_by_person(criterion) else State.READ)
 
 
@@ -242,10 +244,10 @@ def review_rules(covenant: Covenant, document: Document, problems: Problems) -> 
             replacements[criterion.id] = evolve(criterion, is_read_whole=True)
         if verdict.state is State.OPEN and has_review:
             unconfirmed.append(criterion.id)
-            was_settled = _was_imported_as_settled(written)
-            if was_settled:
+            if verdict.was_settled:
                 once_settled.append(criterion.id)
-            if not (was_settled and undone(CONFIRMED_RULES)):  # an old record prints as it did
+            # An old record prints as it did.
+            if not (verdict.was_settled and undone(CONFIRMED_RULES)):
                 open_rows[criterion.id] = (*path, "review")
                 caution = word("rule_review.caution_open")
                 replacements[criterion.id] = evolve(criterion, caution=caution)
@@ -269,12 +271,6 @@ def review_rules(covenant: Covenant, document: Document, problems: Problems) -> 
             covenant, unconfirmed=tuple(unconfirmed), once_settled=tuple(once_settled)
         )
     return _with_criteria(covenant, replacements) if replacements else covenant
-
-
-def _was_imported_as_settled(written: Mapping[str, Any]) -> bool:
-    """Say whether a criterion is still as an import wrote it, without any question."""
-    review = written.get("review") or {}
-    return not review.get("open") and review.get("read") == fingerprint(written)
 
 
 def _warn_of_open_rows(paths_by_id: Mapping[str, PathKey], problems: Problems) -> None:

@@ -42,9 +42,8 @@ def reason_to_confirm(criterion: Mapping[str, Any], headings: Iterable[str] = ()
         return None
     if any(line.get("from") != asking[0].get("from") for line in asking):
         return Note(Origin(), "several_questions")
-    standard = Fraction(str(criterion.get("points") or 0))
     once = (line for line in asking if line.get("penalty") == "core.if_any")
-    if any(Fraction(str(line["with"]["lose"])) != standard for line in once):
+    if not all(_takes_all(line, criterion.get("points") or 0) for line in once):
         return Note(Origin(), "once_or_each")
     if not any(rule in line.values() for line in asking for rule in _COUNTING_RULES):
         return None  # one choice among the office's own levels, one scale, or one proportion
@@ -58,6 +57,13 @@ def _lines(entries: Iterable[Mapping[str, Any]] | None) -> Iterator[Mapping[str,
     for entry in entries or ():
         members = entry.get("sum") or entry.get("best_of")
         yield from _lines(members) if members else [entry]
+
+
+def _takes_all(line: Mapping[str, Any], standard: object) -> bool:
+    try:
+        return Fraction(str((line.get("with") or {}).get("lose"))) == Fraction(str(standard))
+    except ValueError:  # somebody has edited it into something other than a plain number
+        return False
 
 
 def _has_further_words(criterion: Mapping[str, Any]) -> bool:
