@@ -72,18 +72,19 @@ def stored_year(any_database, database):
     head = account("thu-ky", (None, "admin", ""))
     bloc = head.open_year("Khối", covenant=upload("covenant.yaml", cr.load(covenant).texts["covenant.yaml"]))
     head.change("setup/units", {"names": "Xã A"})
-    head.fill("xa-a", FIGURES, "theo sổ")
     return head, bloc
 
 
 def test_an_edit_of_its_title_does_not_confirm_a_row_that_was_stored_as_settled(stored_year):
     head, _ = stored_year
     head.change("setup/criteria/1", {"name": "Chế độ báo cáo"})
+    head.fill("xa-a", FIGURES, "theo sổ")
     assert "chưa xác nhận cách tính của: Chế độ báo cáo." in head.get("papers").text
 
 
 def test_a_row_that_was_stored_as_settled_does_not_hold_up_the_next_year(stored_year):
     head, bloc = stored_year
+    head.fill("xa-a", FIGURES, "theo sổ")
     assert NOTICE in head.get("papers").text
     head.post("next-year")
     assert bloc.year.successors.exists()

@@ -60,7 +60,7 @@ def test_each_pattern_finds_its_example(name, pattern):
     assert pattern.search(pattern.example), name
 
 
-OF_SHAPE = "several parts|taken once, however|further words"
+OF_SHAPE = "several parts|taken once, however|further words|its heading says"
 HEAD = ("TT", "Nội dung", "Đơn vị tính", "Điểm", "Cách chấm")  # what is no column of ours is passed over
 KEPT = (("I", "Họp", "", "40", ""), ("1", "Dự họp", "", "40", "Khối chấm"), ("II", "Vi phạm", "", "", ""))
 

@@ -13,10 +13,10 @@ from typing import Any
 
 from covenant_rules._load.rule_text.statements import Note, Origin
 
-_AMOUNT = re.compile(r"\d ?(?:điểm|đ)\b", re.IGNORECASE)  # “2 điểm” (2 points)
+_AMOUNT = re.compile(r"\d\s?(?:điểm|đ)\b", re.IGNORECASE)  # “2 điểm” (2 points)
 # Words that end with an amount, or with what it is for: “1 điểm/lần” or “1 điểm cho mỗi hồ sơ” (for each file).
 _LAST_AMOUNT = re.compile(
-    r"(?:\d ?(?:điểm|đ)?|điểm(?: tối đa| chuẩn)?)(?: ?/[^,;.()\n]+| cho mỗi [^,;.()\n]+)?[\s.;)\]]*$",
+    r"(?:\d\s?(?:điểm|đ)?|điểm(?: tối đa| chuẩn)?)(?: ?/[^,;.()\n]+| cho mỗi [^,;.()\n]+)?[\s.;)\]]*$",
     re.IGNORECASE,
 )
 # A bracket with more in it than a heading's own “(20 điểm)” (20 points).

@@ -415,8 +415,8 @@ def _read_with_grammar(
         raise NotUnderstoodError(Origin(), "clause", text)
     writer.notes += unused_word_notes(writer, text)
     lines = [line.body for line in writer.lines]
-    if note := reason_to_confirm({"points": writer.points, "wording": text, "lines": lines}):
-        writer.notes.append(note)
+    if of_shape := reason_to_confirm({"points": writer.points, "wording": text, "lines": lines}):
+        writer.notes.append(of_shape)
     return writer
 
 
