@@ -10,6 +10,7 @@ from tests.load.rule_text import drawn_rules as drawn
 from tests.load.rule_text.drawn_rules import CORE, only_criterion, outcome
 from tests.load.rule_text.targets import points
 from tests.load.rule_text.worded import imported
+from tests.support.refusals import load_as_read
 
 import covenant_rules as cr
 from covenant_rules._common.language import say
@@ -129,7 +130,7 @@ def test_the_words_change_only_when_they_are_edited(tmp_path_factory, rule, data
         if data.draw(st.booleans()):
             book.refresh()
 
-        assert book.load().covenant.nodes["1"].wording == words
+        assert load_as_read(book.path, registry=CORE).covenant.nodes["1"].wording == words
 
 
 @settings(max_examples=40, deadline=None)
