@@ -22,8 +22,10 @@ from covenant_rules._engine.compiled.bloc import Bloc, refusals_at
 from covenant_rules._engine.compiled.links import Extract
 from covenant_rules._engine.model.links import Links, Source
 from covenant_rules._engine.rules.registry import Registry
+from covenant_rules._engine.scoring.report_checks import choose_stage
 from covenant_rules._engine.scoring.score import score
 from covenant_rules._engine.scoring.standing import Standings
+from covenant_rules._engine.scoring.unconfirmed import as_if_confirmed, as_source, require_confirmed
 from covenant_rules._load.links.extraction import extract_results, needs_decisions
 from covenant_rules._load.links.vetoes import barred_units, gives_units_or_places, needs_vetoes
 from covenant_rules._load.links.visited import Recorded, Visited
@@ -198,7 +200,10 @@ class SourceFinder:
             if refusals := refusals_at(year, stage):
                 problems.add_error(SpecError(refusals), ("sources", name), key=True)
                 year = evolve(year, refusals=())
-            return score(year, stage=stage)
+            stage = choose_stage(year, stage)
+            with problems.collecting_errors(("sources", name), key=True):
+                require_confirmed(as_source(year), stage)
+            return score(as_if_confirmed(year), stage=stage)
         raise TypeError(
             f"source `{name}` is of type {type(year).__name__}; "
             "wanted is a Bloc, Standings, a path, or the bytes of a record"

@@ -33,6 +33,7 @@ from covenant_rules._engine.formula.units_of_measure import split_unit
 from covenant_rules._engine.scoring.evidence import evidence_of
 from covenant_rules._engine.scoring.score import score
 from covenant_rules._engine.scoring.standing import Standings
+from covenant_rules._engine.scoring.unconfirmed import as_source
 from covenant_rules._explain.account.outcomes import Outcome
 from covenant_rules._explain.account.phrases import format_change
 from covenant_rules._explain.rules.conditions import HUNDRED, PERCENT
@@ -331,7 +332,7 @@ def same_months_of(previous: Standings, stage: str) -> Standings | None:
     if is_half_year(previous.stage) == is_half_year(stage):
         return previous
     if find_stage(stage, previous.bloc.stages) and not refusals_at(previous.bloc, stage):
-        return score(previous.bloc, stage=stage)
+        return score(as_source(previous.bloc), stage=stage)
     return None
 
 
