@@ -197,3 +197,11 @@ def test_examples_show_each_count_alone_and_all_together():
         "Only (2) “Số trường hợp: Không có báo cáo” is 20: 6 points",
         "At once, (1) is 20, (2) is 20: 0 points",
     ]
+
+
+def test_a_count_that_earns_points_is_shown_without_the_others():
+    table = "TT;Nội dung;Điểm;Cách chấm\n1;Truyền thông;10;Mỗi tin được 1 điểm, mỗi bài được 3 điểm"
+    (text,) = cr.describe_rules(cr.load(cr.import_table(table.encode()).definition()), ["1"], language="en").values()
+
+    assert "Only (1) “Số tin” is 2: 2 points" in text
+    assert "Only (2) “Số bài” is 2: 6 points" in text

@@ -60,12 +60,17 @@ def examples_of(scorer: Scorer) -> list[Example]:
         return [first]
 
     examples = [first]
+    # Where cases earn points, the flawless counts fill the standard, and would hide what one count does alone.
+    no_cases = tuple(
+        ends_of(question.quantity)[0] if _counts_cases(question) else answer
+        for question, answer in zip(scorer.questions, flawless, strict=True)
+    )
     many_cases: dict[int, Fraction] = {}
     for position, question in enumerate(scorer.questions):
         if _counts_cases(question):
             _, most = ends_of(question.quantity)
             counts = sorted({min(FEW_CASES, most), min(MANY_CASES, most)})
-            examples += [_variant(scorer, position, flawless, count) for count in counts]
+            examples += [_variant(scorer, position, no_cases, count) for count in counts]
             many_cases[position] = counts[-1]
         else:
             variants = _variants(scorer, position, flawless)
