@@ -117,7 +117,7 @@ class Scorecard:
         self.figures, self.report, self.sheet = figures, figures.report, figures.report.sheet
         self.pending = self.unclassified = self.has_zero_gap = self.is_division_unknown = False
         self.got, self.errors, self.vetoes = {}, set(), set()
-        self.note("", self.whole())
+        self.note("", self.whole().with_each_score(lambda score: self.round(score, "period")))
 
     def line(self, line, standard, is_met):
         """Note the points of a line or group, and return them."""
@@ -344,7 +344,7 @@ class Scorecard:
         """Return the standard points of an exempt part, rounded as if each of its lines had earned its own."""
         standard, at = Fraction(node["points"]), self.sheet["rounding"]["at"]
         stage = "content" if "criteria" in node else "criterion"
-        if at == "total" or (at, stage) == ("content", "criterion"):
+        if at in ("period", "total") or (at, stage) == ("content", "criterion"):
             return standard
         if stage == "content":
             factors = [(one, share_factor(one, node)) for one in node["criteria"] if Fraction(one["points"])]

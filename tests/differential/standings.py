@@ -39,7 +39,7 @@ class Unit:
         self.is_classified = bool(self.cards) and not any(card.unclassified for card in self.cards)
         self.got = over_periods(self.cards)
         self.total, how = self.got["points", ""], self.sheet["rounding"]
-        if how["at"] == "total" or how.get("and_total") == "true":
+        if how["at"] in ("period", "total") or how.get("and_total") == "true":
             self.total = rounded(self.total, how["decimals"], how["mode"])
         self.rank = None
         self.is_rank_open = False

@@ -86,3 +86,15 @@ def test_a_condition_takes_a_figure_of_one_period_or_over_the_year(condition, is
 def test_only_a_measure_is_taken_over_the_year():
     with pytest.raises(TypeError, match="`over` needs a measure"):
         m.Measured("points", ">= 50", over="minimum")
+
+
+@pytest.mark.parametrize(("at", "year"), [("period", "90.0"), ("total", "89.9")])
+def test_rounding_each_period_makes_the_year_the_mean_of_the_printed_periods(at, year):
+    """89.96 and 89.86 are printed as 90.0 and 89.9, whose mean of 89.95 goes up. Their own mean is 89.91."""
+    work = m.Criterion("work", "Work", 100, rule="core.percentage")
+    halves = [m.Period("h1", "First"), m.Period("h2", "Second")]
+    covenant = cr.covenant_of("Staff", [work], periods=halves, rounding=m.Rounding(1, "half_up", at))
+    bloc = cr.load(covenant, reports=[{"unit": "an", "work@h1": "89.96", "work@h2": "89.86"}])
+
+    totals = [str(cr.score(bloc, period=period)["an"].decimal) for period in ("h1", "h2", None)]
+    assert totals == ["90.0", "89.9", year]

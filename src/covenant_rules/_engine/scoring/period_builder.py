@@ -105,7 +105,13 @@ class PeriodBuilder(LineBuilder):
             self.scalings[TOTAL] = self._overall_factor(covenant, children)
             parts = with_award_scaled(parts, self.scalings[TOTAL])
             self._add_step(OVERALL, "rescale", parts.points)
-        return self._apply_caps(OVERALL, parts, covenant.limits)
+        parts = self._apply_caps(OVERALL, parts, covenant.limits)
+        # An account shows this together with the rounding of the year, so it adds no step of its own.
+        return (
+            _with_rounded_points(parts, self.rounding)
+            if self.rounding.at is Stage.PERIOD
+            else parts
+        )
 
     def _overall_factor(self, covenant: Covenant, children: Sequence[Child]) -> Node:
         """Return the factor that scales a unit's total up, to make up for what it is exempt from.
@@ -293,13 +299,20 @@ class PeriodBuilder(LineBuilder):
         level = Stage.CONTENT if isinstance(node, Content) else Stage.CRITERION
         if rounding.at is not level:
             return parts
-        round_off = partial(tree.rounded, decimals=rounding.decimals, mode=rounding.mode)
-        points = round_off(parts.points)
-        self._add_step(("node", node.id), "rounding", points)
+        rounded = _with_rounded_points(parts, rounding)
+        self._add_step(("node", node.id), "rounding", rounded.points)
         if undone("caps-see-rounded-points"):
-            return formerly_rounded(parts, points, rounding.decimals)
-        sides = Sides(*map(round_off, parts.sides))
-        return evolve(parts, award=round_off(parts.award), points=points, kept_sides=sides)
+            return formerly_rounded(parts, rounded.points, rounding.decimals)
+        return rounded
+
+
+def _with_rounded_points(parts: Parts, rounding: Rounding) -> Parts:
+    """Return *parts* with their points, award and sides rounded; bonus and penalty stay exact."""
+    round_off = partial(tree.rounded, decimals=rounding.decimals, mode=rounding.mode)
+    sides = Sides(*map(round_off, parts.sides))
+    return evolve(
+        parts, award=round_off(parts.award), points=round_off(parts.points), kept_sides=sides
+    )
 
 
 @once_per_value

@@ -150,7 +150,7 @@ def escapes_rounding(points: Fraction, node: str, covenant: Covenant) -> bool:
     """Say whether the stated *points* of a node carry decimals into the ranking that earned points would lose."""
     rounding = covenant.rounding
     has_few_decimals = 10**rounding.decimals % points.denominator == 0
-    if rounding.at is Stage.TOTAL or has_few_decimals:
+    if rounding.at in (Stage.PERIOD, Stage.TOTAL) or has_few_decimals:
         return False
     if rounding.and_total and covenant.ranking.rounded:  # ranks compare a rounded total
         return False

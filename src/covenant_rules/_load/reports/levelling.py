@@ -72,11 +72,13 @@ def _possible_moves(
     """Return by how much a *change* of a node's mean can move the total, whichever of the *periods* it is meant for."""
     moves = hull([NO_CHANGE, change * weight_in_total(evidence, node, periods)])
     covenant = evidence.shared_covenant
-    if covenant.rounding.at is not Stage.CONTENT:
+    if covenant.rounding.at not in (Stage.CONTENT, Stage.PERIOD):
         return moves
-    # The least change of a criterion can tip its content over a step of the rounding.
+    # The least change of a criterion can tip its content, or a period's total, over a step of the rounding.
     step = Fraction(1, 10**covenant.rounding.decimals)
     steps = Interval.of(0 if moves.low == 0 else -step, 0 if moves.high == 0 else step)
+    if covenant.rounding.at is Stage.PERIOD:
+        return moves + steps
     for content in covenant.contents:
         if any(criterion.id == node for criterion in content.criteria):
             moves += steps * weight_in_total(evidence, content.id, periods)

@@ -10,6 +10,7 @@ from covenant_rules._engine.compiled.covenant import Content
 from covenant_rules._engine.compiled.posts import sum_of_contents
 from covenant_rules._engine.compiled.printed_numbers import format_number, format_points
 from covenant_rules._engine.compiled.titles import content_number, printed_number, upper_first
+from covenant_rules._engine.model.terms import Stage, rounds_total
 from covenant_rules._office.docx.scoring_texts import scoring_texts, terms_text
 from covenant_rules._office.docx.tables import Row, number_width, table
 from covenant_rules._office.docx.target_tables import has_common_rule, target_tables
@@ -121,7 +122,9 @@ def _rounding_text(year: Year) -> str:
     """Return "Points are rounded to 2 decimals at the total (…)", with the mode of rounding in the brackets."""
     rounding = year.standings.covenant.rounding
     mode = say(f"choices.rounding.mode.{rounding.mode}", year.language)
-    levels = [rounding.at, "total"] if rounding.and_total else [rounding.at]
+    levels = [rounding.at, Stage.TOTAL] if rounds_total(rounding) else [rounding.at]
+    if rounding.at is Stage.PERIOD and not year.standings.covenant.periods:
+        levels = [Stage.TOTAL]
     where = ", ".join(year.say(f"at_{level}") for level in dict.fromkeys(map(str, levels)))
     if not rounding.decimals:
         return year.say("rounding_whole", mode, where)

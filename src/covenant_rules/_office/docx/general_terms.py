@@ -44,7 +44,14 @@ from covenant_rules._engine.formula.quantity import Quantity, Unit
 from covenant_rules._engine.model.caps import MEASURE_TIE_BREAKERS, NO_LIMITS
 from covenant_rules._engine.model.conditions import Marked, Measured
 from covenant_rules._engine.model.policy import conditions_of
-from covenant_rules._engine.model.terms import ALWAYS, Combine, NotApplicable, Unknown, rounds_total
+from covenant_rules._engine.model.terms import (
+    ALWAYS,
+    Combine,
+    NotApplicable,
+    Stage,
+    Unknown,
+    rounds_total,
+)
 from covenant_rules._engine.scoring.combining import KEEPS_STANDARD_POINTS
 from covenant_rules._engine.scoring.emptied_contents import (
     is_made_up_for,
@@ -274,8 +281,8 @@ class _GeneralTerms:
         language = self.year.language
         if covenant.year != ALWAYS:  # `ALWAYS` stands for no dates
             yield self.say("year", span_text(covenant.year, language))
-        if covenant.periods:
-            yield self.say("periods")  # "Each period is scored alone, …"
+        if covenant.periods:  # "Each period is scored alone, …"
+            yield self.say("periods_rounded" if covenant.rounding.at is Stage.PERIOD else "periods")
         if covenant.periods and not rounds_total(covenant.rounding):
             yield self.say("year_not_rounded")
         spans = [
