@@ -200,7 +200,7 @@ def symbolic(covenant: Covenant, assumed: AssumedSymbols) -> Covenant:
     for content in covenant.contents:
         criteria = tuple(_symbolic_criterion(criterion, assumed) for criterion in content.criteria)
         updates = _assumed_fields(content, assumed)
-        if surplus_of(content) and content.combine is Combine.SUM:
+        if covenant.posts and surplus_of(content) and content.combine is Combine.SUM:
             updates["surplus"] = _symbolic_surplus(criteria, covenant.posts)
         contents.append(evolve(content, criteria=criteria, **updates))
     return evolve(covenant, contents=tuple(contents))

@@ -20,6 +20,7 @@ from attrs import evolve, field, fields, frozen
 
 from covenant_rules._common.language import Language, Text, number_text, word, words
 from covenant_rules._compiler.covenant.standard_points import with_standards_of_posts
+from covenant_rules._compiler.covenant.tables import with_tables
 from covenant_rules._engine.compiled.bloc import Bloc, Filling, Registration, Report, fill
 from covenant_rules._engine.compiled.covenant import (
     Computed,
@@ -31,6 +32,7 @@ from covenant_rules._engine.compiled.covenant import (
     Source,
     TieBreaker,
 )
+from covenant_rules._engine.compiled.dated_criteria import changes_its_table
 from covenant_rules._engine.compiled.no_work import line_formula
 from covenant_rules._engine.compiled.switches import Role, split_variable_name
 from covenant_rules._engine.formula.quantity import Measure, Quantity
@@ -153,7 +155,9 @@ class _Walk:
         # Dropped measures stay, since lines that are not changed yet may read them.
         measures = {**old.covenant.measures, **new.covenant.measures}
         covenant = self.item(old.covenant, evolve(new.covenant, measures=measures), where="")
-        covenant = with_standards_of_posts(covenant)  # these follow from the points and the posts
+        # The standards follow from the points, the posts and the dates of the criteria.
+        with_standards = with_tables if changes_its_table(covenant) else with_standards_of_posts
+        covenant = with_standards(covenant)
 
         # Note for each slot whose scoring rule differs whether the new rule was taken just now.
         # The lines with which units filled that slot must then follow, without being listed as changes of their own.

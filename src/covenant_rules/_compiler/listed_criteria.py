@@ -18,6 +18,7 @@ from covenant_rules._common.names import key_text
 from covenant_rules._compiler.inherited_figures import refuse_inherited_figures
 from covenant_rules._compiler.lone_criterion import Declarer
 from covenant_rules._compiler.missed_targets import marked_as_new, require_below
+from covenant_rules._engine.compiled.dated_criteria import has_dates, in_force_together
 from covenant_rules._engine.formula.quantity import ANY, number_from_text, unambiguous_decimal_text
 from covenant_rules._engine.model import covenant as model
 from covenant_rules._engine.model.converters import ExactNumber
@@ -145,8 +146,15 @@ def covenant_of(  # noqa: PLR0913  (the terms of a covenant)
     refuse_inherited_figures(_nested(listed), declared, declarer)
     require_below(_nested(listed))
     points = _standard_points(listed, combine)
-    if posts and isinstance(posts, Mapping) and combine in (None, Combine.SUM):
-        points = _points_of_fullest_post(listed, posts)
+    if combine in (None, Combine.SUM):
+        own_posts = posts if isinstance(posts, Mapping) else {}
+        scored = [criterion for criterion in _nested(listed) if not criterion.criteria]
+        # What are no dates is reported by loading, with its location.
+        if all(isinstance(each.valid, Dates) for each in scored) and has_dates(scored):
+            tables = in_force_together(scored)
+            points = max(_points_of_fullest_post(table, own_posts) for table in tables)
+        elif own_posts:
+            points = _points_of_fullest_post(listed, own_posts)
     content = model.Content(
         _content_id(listed), word("ledger.all_criteria"), points, listed, combine
     )
@@ -209,7 +217,7 @@ def _points_of_fullest_post(
     # What is no list of ids is reported by loading, with its location.
     ids_by_post = [
         set(map(str, ids)) if isinstance(ids, Iterable) else set() for ids in posts.values()
-    ]
+    ] or [set()]
     of_any_post = set[str]().union(*ids_by_post)
     scored = [criterion for criterion in _nested(criteria) if not criterion.criteria]
     droppable = of_any_post & {

@@ -8,6 +8,7 @@ Start at `builder.py`, which compiles contents, criteria, caps and the ranking.
 4. `registrations.py` compiles the units with their targets and slots, and `slot_rules.py` a slot's rule for all units.
 5. `lints.py` warns of a covenant that loads but seems wrong. `line_lints.py` tries the rules of its lines,
    `reachable_points.py` proves which points it can give, and `standard_points.py` checks that points add up.
+   `tables.py` does that for each period, where criteria have dates.
 
 - A *shape* is an object of `model`, as it was written at a *path* of the file, such as `("contents", 0)`.
 - The *scope* (`scope.py`) holds what is declared so far. What fails returns None, and adds to its `problems`.

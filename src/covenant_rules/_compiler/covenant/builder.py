@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Sequence
 from fractions import Fraction
+from functools import partial
 from typing import TYPE_CHECKING
 
 from attrs import evolve
@@ -34,6 +35,12 @@ from covenant_rules._compiler.covenant.standard_points import (
     with_full_means,
     with_standards_of_posts,
 )
+from covenant_rules._compiler.covenant.tables import (
+    check_dates_of_criteria,
+    check_equal_totals,
+    check_tie_breakers,
+    with_tables,
+)
 from covenant_rules._compiler.covenant.wholes import part_whole_pairs
 from covenant_rules._compiler.structuring import build_from_shape
 from covenant_rules._engine.compiled.bloc import Filling
@@ -46,6 +53,7 @@ from covenant_rules._engine.compiled.covenant import (
     TieBreaker,
     lines_of,
 )
+from covenant_rules._engine.compiled.dated_criteria import changes_its_table
 from covenant_rules._engine.compiled.posts import Posts, dropped_for_other_posts
 from covenant_rules._engine.formula.quantity import Measure, Quantity, Unit, unambiguous_text
 from covenant_rules._engine.model import covenant as shapes
@@ -142,8 +150,14 @@ def build_covenant(shape: shapes.Covenant, scope: LineScope) -> Covenant | None:
     for stage in covenant.corrects:
         if stage_key(stage) in corrected_stages(stage, covenant.corrects):
             problems.add(STAGE_CORRECTS_ITSELF, ("corrects", stage), stage=stage)
+    check_dates_of_criteria(covenant, problems)
     if not stops_reading(problems.diagnostics):
         check_best_parts(covenant, problems)
+        if changes_its_table(covenant):
+            covenant = with_tables(covenant, partial(with_full_means, problems=problems))
+            check_equal_totals(covenant, problems)
+            check_tie_breakers(covenant, problems)
+            return covenant
         covenant = with_full_means(covenant, problems)
     return with_standards_of_posts(covenant) if covenant.posts else covenant
 

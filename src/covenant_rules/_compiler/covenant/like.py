@@ -18,7 +18,7 @@ from covenant_rules._compiler.covenant.figures import measures_in
 from covenant_rules._compiler.documents.problems import PathKey, Places, Problems
 from covenant_rules._engine.formula.quantity import unambiguous_text
 from covenant_rules._engine.model import covenant as shapes
-from covenant_rules._engine.model.terms import Combine
+from covenant_rules._engine.model.terms import ALWAYS, Combine
 from covenant_rules._engine.model.values import Plain, Scalar
 
 UNKNOWN_MEASURE = "E230"
@@ -36,8 +36,8 @@ def copy_criterion(
     # In old records a setting kept the original's measure, if that also stood under a `from`.
     kept = _evidence_measures(original) if undone("copies-read-their-own") else set()
     renamer = _Renamer(new_names, kept, original.id, shape.id)
-    # The wording and the documents speak of the original's topic.
-    copy = evolve(renamer.criterion(original), wording=None, documents=None)
+    # The wording and the documents speak of the original's topic, and a copy may take over when its dates end.
+    copy = evolve(renamer.criterion(original), wording=None, documents=None, valid=ALWAYS)
     if shape.rule or shape.lines:  # its own rule does not rest on the original's source
         copy = evolve(copy, use=None, indicator=None)
     for old in new_names.keys() - renamer.replaced:

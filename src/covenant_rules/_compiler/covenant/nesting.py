@@ -10,6 +10,7 @@ from attrs import define
 
 from covenant_rules._compiler.structuring import fields_by_key
 from covenant_rules._engine.compiled.covenant import MAX_HEADINGS, Criterion, Heading
+from covenant_rules._engine.compiled.dated_criteria import has_dates, in_force_together
 from covenant_rules._engine.compiled.posts import Posts, parts_of_post, subtotals
 from covenant_rules._engine.model import covenant as shapes
 from covenant_rules._engine.model.terms import Combine
@@ -65,7 +66,8 @@ def check_headings(
     scoring_keys = [
         key for key in fields_by_key(shapes.Criterion) if key not in (*HEADING_KEYS, "limits")
     ]
-    subtotals_by_post = [subtotals(parts_of_post(compiled, post, posts)) for post in posts]
+    by_post = [parts_of_post(compiled, post, posts) for post in posts] or [list(compiled)]
+    own_subtotals = [subtotals(table) for own in by_post for table in in_force_together(own)]
     for node in walk_criteria(content.criteria, path):
         heading = node.shape
         if heading.criteria is None:
@@ -74,8 +76,9 @@ def check_headings(
         problems.add_keys_without_effect(heading, ["limits"], node.path, "idle_heading_limits")
         inside = (*node.path, "criteria")
         total = sum((criterion.points for criterion in heading.criteria), Fraction())
-        if posts:  # the heading states the points of the post that has the most under it
-            total = max(own[heading.id] for own in subtotals_by_post)
+        # The heading states the points of the post and the period that have the most under it.
+        if posts or has_dates(compiled):
+            total = max(own[heading.id] for own in own_subtotals)
         if not heading.criteria:
             problems.add(NO_CRITERIA, inside, key=True)
         elif content.combine not in (None, Combine.SUM):

@@ -25,6 +25,7 @@ from covenant_rules._engine.compiled.covenant import (
     Line,
     averaging_of,
 )
+from covenant_rules._engine.compiled.dated_criteria import in_force_together, scored_tables
 from covenant_rules._engine.compiled.posts import Posts, parts_of_post, sum_of_contents, surplus_of
 from covenant_rules._engine.compiled.unscored import scored_among
 from covenant_rules._engine.formula import rationals
@@ -84,10 +85,12 @@ def _is_scale_of_all_posts(covenant: Covenant, fullest: Covenant) -> bool:
 
 def has_scale_beyond_any_post(covenant: Covenant) -> bool:
     """Say whether the `scale` counts the criteria of all posts, although the contents state those of one."""
-    if covenant.scale is None or covenant.combine is not Combine.SUM:
+    scale = covenant.scale
+    if scale is None or covenant.combine is not Combine.SUM:
         return False
+    covenant = scored_tables(covenant)[0]
     surplus = sum(surplus_of(each) for each in covenant.contents if each.combine is Combine.SUM)
-    beyond = covenant.scale - sum_of_contents(covenant)
+    beyond = scale - sum_of_contents(covenant)
     bonuses = [
         bonus for own in _covenants_by_post(covenant) for bonus in _possible_bonus_totals(own)
     ]
@@ -147,13 +150,27 @@ def check_standard_points(covenant: Covenant, problems: Problems) -> None:
         if content.criteria and content.combine is Combine.SUM:
             _check_content(content, covenant, problems)
     if covenant.contents and covenant.combine is Combine.SUM:
-        _check_scale(covenant, problems)
+        _check_scale(scored_tables(covenant)[0], problems)  # all tables have the same total
+
+
+def points_of_criteria(content: Content, posts: Posts) -> Fraction:
+    """Return the standard points that the criteria of *content* give it, for the fullest post."""
+    reached = max(_standards_by_post(content, posts))
+    if content.limits.ceiling == content.points:  # its criteria may offer more than it is worth
+        return min(reached, content.points)
+    return reached
+
+
+def totals_by_post(covenant: Covenant) -> list[Fraction]:
+    """Return the standard points of the total for each post; without posts, just one number."""
+    return [_standard_of_total(own) for own in _covenants_by_post(covenant)]
 
 
 def _check_content(content: Content, covenant: Covenant, problems: Problems) -> None:
-    reached = max(_standards_by_post(content, covenant.posts))
-    if content.limits.ceiling == content.points:  # its criteria may offer more than it is worth
-        reached = min(reached, content.points)
+    reached = max(
+        points_of_criteria(evolve(content, criteria=tuple(criteria)), covenant.posts)
+        for criteria in in_force_together(content.criteria)
+    )
     if reached != content.points and not _has_points_of_all_posts(content, covenant):
         path = (*problems.places.nodes[content.id], "points")
         problems.add(SUM_MISSES_CONTENT, path, node=content.id, sum=reached, points=content.points)
@@ -188,12 +205,7 @@ def with_full_means(covenant: Covenant, problems: Problems) -> Covenant:
         return covenant
     path = ("combine",) if covenant.scale is None else ("scale",)
     return _with_full_mean(
-        covenant,
-        covenant.contents,
-        _accepted_totals,
-        lambda mean: list(map(_standard_of_total, _covenants_by_post(mean))),
-        path,
-        problems,
+        covenant, covenant.contents, _accepted_totals, totals_by_post, path, problems
     )
 
 

@@ -306,6 +306,7 @@ class Criterion:
     nobody has confirmed them. Where a wording *is_read_whole*, papers and forms print the lines alone.
     *documents* says what units are asked to hand in, and is only printed.
     *bonus_shares* has the amounts of its indicator's bonus that were written in per cent, as shares of its points.
+    *valid* are its days, where the table changes during the year.
     """
 
     id: str
@@ -327,6 +328,7 @@ class Criterion:
     is_read_whole: bool = field(default=False, eq=False, repr=False, kw_only=True)
     documents: str | None = field(default=None, repr=False, kw_only=True)
     bonus_shares: Mapping[str, Fraction] = field(factory=dict, eq=False, repr=False, kw_only=True)
+    valid: Dates = field(default=ALWAYS, repr=False, kw_only=True)
     _only_posts_drop: bool = field(default=False, repr=False, kw_only=True)  # see `posts.py`
 
     __repr__ = brief_repr
@@ -451,6 +453,8 @@ class Covenant:
     parts: tuple[PartOf, ...] = field(default=(), eq=False, kw_only=True)
     themed: bool = field(default=False, kw_only=True)
     _averaging: Averaging = field(default=PLAIN_MEAN, kw_only=True)
+    # By period, where criteria have dates; see `dated_criteria.py`.
+    _tables: Mapping[str | None, Covenant] = field(factory=FrozenDict, eq=False, kw_only=True)
     # The corrections that a record's replay undid. An account builds formulas later, and must build them alike.
     _undone: frozenset[str] = field(factory=all_undone, eq=False, kw_only=True, alias="_undone")
 

@@ -141,6 +141,7 @@ class Criterion:
         indicator: a figure of your own that is scored against the target in *with_*.
         review: how far its rule was checked against *wording*; loading warns while that is open.
         documents: what units are asked to hand in as proof. Forms and the covenant print it; nothing enforces it.
+        valid: its days, where the table changes during the year. Other periods are scored without it.
 
     >>> import covenant_rules as cr
     >>> cr.Criterion("1.1", "Dự họp", 4, graded=1).points
@@ -174,6 +175,7 @@ class Criterion:
     review: Review | None = field(default=None, kw_only=True)
     indicator: Indicator | None = field(default=None, kw_only=True)
     documents: str | None = field(default=None, kw_only=True)
+    valid: Dates = field(default=ALWAYS, kw_only=True)
 
     __repr__ = brief_repr
 

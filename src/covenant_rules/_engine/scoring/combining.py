@@ -147,6 +147,8 @@ def summed(parts: Iterable[Parts]) -> Parts:
 
 def combined(children: Sequence[Child], parent: Content | Covenant) -> Parts:
     """Return the sum, weighted mean or best of the criteria of a content, or of the contents of a covenant."""
+    if not children:  # none is in force in this period
+        return NOTHING
     if parent.combine is Combine.SUM:
         return summed(child.parts for child in children)
     if parent.combine is Combine.MEAN:

@@ -6,6 +6,7 @@ from collections.abc import Sequence
 
 from covenant_rules._common.memo import once_per_value
 from covenant_rules._engine.compiled.covenant import Content, Covenant, underlying_measures
+from covenant_rules._engine.compiled.dated_criteria import table_of
 from covenant_rules._engine.compiled.switches import aggregated_measures
 from covenant_rules._engine.formula.tree import ONE, ZERO
 from covenant_rules._engine.model.caps import Parts
@@ -33,6 +34,9 @@ def _inside(participation: Participation, content: Content, period: str | None) 
     It does if standard points would have left the content, if the unit now counts in a figure of the bloc, or if the
     period would not have counted.
     """
+    in_table = table_of(participation.covenant, period).nodes[content.id]
+    assert isinstance(in_table, Content)
+    content = in_table
     exempt = {each.id: each for each in content.criteria if not participation.applies(each, period)}
     if not exempt:
         return []

@@ -7,6 +7,7 @@ from fractions import Fraction
 
 from covenant_rules._common.memo import once_per_value
 from covenant_rules._engine.compiled.covenant import Content, Covenant
+from covenant_rules._engine.compiled.dated_criteria import table_of
 from covenant_rules._engine.formula import tree
 from covenant_rules._engine.formula.interval import Interval, hull
 from covenant_rules._engine.formula.tree import ONE, ZERO, Node
@@ -49,8 +50,11 @@ def _weight(standards: Standards, node: str, period: str | None) -> Node:
         return ONE
     formula = standards.periods[period]
     parent_id = standards.parents[node]
-    content = standards.covenant.nodes.get(parent_id)
-    parent = content if isinstance(content, Content) else standards.covenant
+    table = table_of(standards.covenant, period)
+    if node not in table.nodes:
+        return ZERO
+    content = table.nodes.get(parent_id)
+    parent = content if isinstance(content, Content) else table
     # The node gets one point, and its siblings none.
     children = []
     for sibling in parent.criteria if isinstance(parent, Content) else parent.contents:

@@ -17,6 +17,7 @@ from covenant_rules._common.memo import once_per_value
 from covenant_rules._common.semantics import undone
 from covenant_rules._engine.compiled.bloc import Registration, Report
 from covenant_rules._engine.compiled.covenant import Computed, Covenant, Criterion, Effect, Line
+from covenant_rules._engine.compiled.dated_criteria import parts_out_of_force
 from covenant_rules._engine.compiled.switches import Role, id_at_period
 from covenant_rules._engine.compiled.unscored import is_for_information
 from covenant_rules._engine.model.terms import ALWAYS, Dates, Unknown
@@ -48,6 +49,16 @@ def _post_exemptions(
     return frozenset(keys)
 
 
+@once_per_value
+def date_exemptions(covenant: Covenant) -> frozenset[str]:
+    """Return the contents and criteria that are not in force in some period, as `ID@PERIOD`."""
+    return frozenset(
+        id_at_period(node, period)
+        for period in covenant.period_ids
+        for node in parts_out_of_force(covenant, period)
+    )
+
+
 @frozen(eq=False)
 class Participation:
     """The periods and criteria that count for a unit, given its dates, posts, exemptions and stated points.
@@ -55,7 +66,7 @@ class Participation:
     Attributes:
         covenant: the shared covenant, whose lines lack the numbers and titles in which units differ.
         active: the days on which it existed.
-        exempt: the keys of what does not apply, by a report or by a post.
+        exempt: the keys of what does not apply, by a report, by a post, or by the dates of a criterion.
         stated: the keys of what has stated or agreed points.
     """
 
@@ -114,7 +125,8 @@ class Participation:
         for content in self.covenant.contents:
             if has_row_for(self.stated, content.id, period):
                 # Points that are stated for a content count in spite of any exemption from it or in it.
-                yield from content.criteria
+                out_of_force = parts_out_of_force(self.covenant, period)
+                yield from (each for each in content.criteria if each.id not in out_of_force)
             elif not has_row_for(self.exempt, content.id, period):
                 yield from (
                     criterion for criterion in content.criteria if self.applies(criterion, period)
@@ -363,7 +375,7 @@ def _cached_participation(
     covenant: Covenant, active: Dates, exempt: frozenset[str], stated: frozenset[str]
 ) -> Participation:
     """Return one object for all units with these dates and special rows, so that they share what is cached for it."""
-    return Participation(covenant, active, exempt, stated)
+    return Participation(covenant, active, exempt | date_exemptions(covenant), stated)
 
 
 def participation_of(

@@ -12,6 +12,7 @@ from covenant_rules._common.frozen import FrozenDict
 from covenant_rules._common.memo import once_per_value
 from covenant_rules._common.semantics import undone
 from covenant_rules._engine.compiled.covenant import Content, Covenant, Criterion, Effect, Item
+from covenant_rules._engine.compiled.dated_criteria import parts_out_of_force, table_of
 from covenant_rules._engine.compiled.switches import (
     ANY_PERIOD,
     Role,
@@ -91,7 +92,30 @@ class PeriodBuilder(LineBuilder):
         return frozenset(row.partition("@")[0] for row in self.stated if "@" in row)
 
     def build_covenant(self, covenant: Covenant) -> Parts:
-        """Build the formulas of the whole covenant: its contents combined, rescaled for exemptions, and capped."""
+        """Build the formulas of the whole covenant, in which a part that is not in force in this period gives 0."""
+        out_of_force = parts_out_of_force(covenant, self.period)
+        if out_of_force:
+            # These are built too, since all periods must have the same nodes, lines and steps.
+            for content in covenant.contents:
+                self.content(content, covenant.combine)
+        parts = self._build_table(table_of(covenant, self.period))
+        for node_id in out_of_force:
+            self._leave_out(covenant.nodes[node_id])
+        return parts
+
+    def _leave_out(self, node: Content | Criterion) -> None:
+        """Replace the stored formulas of *node*, and of a criterion's lines, by 0."""
+        self.nodes[node.id] = Parts(ZERO, applies=ZERO)
+        keys = [("node", node.id)]
+        for line in node.lines if isinstance(node, Criterion) else ():
+            formulas = self.vetoes if line.effect is Effect.VETO else self.lines
+            formulas[line.id] = ZERO
+            keys.append(("line", line.id))
+        for key in keys:
+            self.steps[key] = tuple(evolve(step, points=ZERO) for step in self.steps[key])
+
+    def _build_table(self, covenant: Covenant) -> Parts:
+        """Build the formulas of the contents in force: combined, rescaled for exemptions, capped and rounded."""
         children = []
         for content in covenant.contents:
             child = Child.of(content, self.content(content, covenant.combine))
@@ -145,6 +169,7 @@ class PeriodBuilder(LineBuilder):
             Child.of(criterion, self.criterion(criterion)) for criterion in content.criteria
         ]
         key = ("node", content.id)
+        self.steps[key] = ()
         self._add_step(key, "parts", tree.add(*(child.parts.points for child in children)))
         parts = combined(children, content)
         self._add_step(key, "combine", parts.points)
@@ -186,6 +211,7 @@ class PeriodBuilder(LineBuilder):
     def build_criterion(self, criterion: Criterion) -> Parts:
         """Build the formulas of one criterion: its lines combined, capped and rounded."""
         key = ("node", criterion.id)
+        self.steps[key] = ()
         is_unfilled_slot = criterion.slot and not criterion.items
         if is_unfilled_slot:
             return self._unfilled_slot(criterion)
@@ -336,6 +362,7 @@ def earned_amounts(
     covenant: Covenant, node: Content | Criterion, period: str | None, inside: frozenset[str]
 ) -> Amounts:
     """Return what *node* earns in one period by its figures, and by the points that are entered *inside* it."""
+    node = table_of(covenant, period).nodes.get(node.id, node)
     applying = evolve(node, not_applicable=None)  # entered points lift an exemption
 
     def build(*, without_bonus: bool) -> Parts:

@@ -17,6 +17,12 @@ from functools import cached_property
 from attrs import evolve, frozen
 
 from covenant_rules._engine.compiled.covenant import Content, Covenant, Criterion
+from covenant_rules._engine.compiled.dated_criteria import (
+    parts_never_in_force,
+    parts_out_of_force,
+    scored_tables,
+    table_of,
+)
 from covenant_rules._engine.compiled.posts import share_in_total, surplus_of
 from covenant_rules._engine.compiled.switches import has_points
 from covenant_rules._engine.compiled.unscored import scored_among
@@ -75,7 +81,7 @@ class Standards:
     def declared(self, node_id: str) -> Node:
         """Return the standard points that the covenant states; a scenario may vary them."""
         if node_id == TOTAL:
-            return _whole_standard(self.covenant)
+            return _whole_standard(scored_tables(self.covenant)[0])
         return tree.amount(self._nodes[node_id].points)
 
     def applies(self, node_id: str) -> Node:
@@ -88,7 +94,7 @@ class Standards:
 
     def portion(self, node_id: str) -> Node:
         """Return the formula for the fraction of a node's standard points that remains after exemptions."""
-        portions = [self._portion(node_id, period) for period in self.periods]
+        portions = [self._portion_of_declared(node_id, period) for period in self.periods]
         node = self._nodes.get(node_id)
         if isinstance(node, Criterion):
             content = self._nodes[self.parents[node_id]]
@@ -112,6 +118,8 @@ class Standards:
 
         Where nothing of it applies, the node gets its share of the comparable points of the node around it.
         """
+        if node_id in parts_never_in_force(self.covenant, self.periods):
+            return ZERO
         portion = self.portion(node_id)
         if portion == ONE:
             return points[node_id]
@@ -146,11 +154,22 @@ class Standards:
         both_apply = tree.all_of(nodes[node_id].applies, any_criterion)
         return tree.when(has_points(self.stated, node_id, period), ONE, both_apply)
 
-    def _portion(self, node_id: str, period: str | None) -> Node:
-        """Return the fraction of a node's standard points that remains in *period*."""
+    def _portion_of_declared(self, node_id: str, period: str | None) -> Node:
+        """Return the fraction of a node's declared points that remains in *period*, whose table may give it fewer."""
+        table = table_of(self.covenant, period)
         if node_id == TOTAL:
-            return self._of_children(TOTAL, self.covenant, self.covenant.contents, period)
-        node = self._nodes[node_id]
+            return self._of_children(TOTAL, table, table.contents, period)
+        if node_id in parts_out_of_force(self.covenant, period):
+            return ZERO
+        if table is self.covenant:
+            return self._portion(self._nodes[node_id], period)
+        node = table.nodes[node_id]
+        share = tree.ratio(tree.amount(node.points), self.declared(node_id), ONE)
+        return tree.multiply(share, self._portion(node, period))
+
+    def _portion(self, node: Content | Criterion, period: str | None) -> Node:
+        """Return the fraction of the standard points of *node* that remains in *period*."""
+        node_id = node.id
         portion: Node = ONE
         if isinstance(node, Content):
             of_criteria = self._of_children(node_id, node, node.criteria, period)
@@ -169,7 +188,7 @@ class Standards:
         """Return the fraction of standard points that remains of a content or the total, from those of its *nodes*."""
         formula = self.periods[period]
         nodes = scored_among(nodes)
-        portions = [self._portion(node.id, period) for node in nodes]
+        portions = [self._portion(node, period) for node in nodes]
         # With posts, all parts together may be more than the whole standard.
         if all(portion == ONE for portion in portions) and not self.covenant.posts:
             return ONE

@@ -7,6 +7,7 @@ from fractions import Fraction
 from typing import TYPE_CHECKING
 
 from covenant_rules._common.language import decimal_places
+from covenant_rules._engine.compiled.dated_criteria import has_dates
 from covenant_rules._engine.compiled.posts import parts_of_post, subtotals, surplus_of
 from covenant_rules._engine.compiled.printed_numbers import printed_points
 from covenant_rules._engine.formula.interval import Interval
@@ -45,7 +46,7 @@ def reduced_standards(ledger: Ledger) -> dict[str, Fraction]:
         if is_whole and not surplus_of(content):  # all of it applies
             continue
         # All of it applies to the person's post, but a heading may state the points of another post.
-        if is_whole and len(posts_held) == 1:
+        if is_whole and len(posts_held) == 1 and not has_dates(content.criteria):
             (post,) = posts_held
             own_criteria = parts_of_post(content.criteria, post, covenant.posts)
             own = subtotals(own_criteria)

@@ -33,7 +33,11 @@ from covenant_rules._engine.scoring.emptied_contents import is_made_up_for, stan
 from covenant_rules._engine.scoring.evidence import UnitEvidence
 from covenant_rules._engine.scoring.scorecard import Scorecard
 from covenant_rules._explain.account.entered import entered_row
-from covenant_rules._explain.account.other_posts import periods_in_another_post
+from covenant_rules._explain.account.other_posts import (
+    periods_in_another_post,
+    periods_out_of_force,
+    periods_without,
+)
 from covenant_rules._explain.account.period_lists import period_titles
 from covenant_rules._explain.account.sums import exact_sum
 from covenant_rules._explain.advice.requirements import period_points
@@ -59,6 +63,10 @@ def mean_working(
     working = mean_over_periods(points, total, covenant, language)
     if not working:
         return ""
+    if periods_out_of_force(evidence, node.id):
+        lacking = periods_without(evidence, node.id)
+        titles = period_titles(covenant, [each for each in counted if each in lacking], language)
+        return say("periods.mean_across_tables", language, titles, working)
     elsewhere = [each for each in periods_in_another_post(evidence, node.id) if not points[each]]
     if elsewhere:
         titles = period_titles(covenant, elsewhere, language)

@@ -49,7 +49,7 @@ from covenant_rules._explain.account.means import (
     has_same_points_throughout,
     mean_working,
 )
-from covenant_rules._explain.account.other_posts import periods_in_another_post
+from covenant_rules._explain.account.other_posts import periods_without
 from covenant_rules._explain.account.period_lists import grouped_by_text
 from covenant_rules._explain.account.phrases import Phrases, figure_title
 from covenant_rules._explain.account.sums import ROUNDING, balancing_steps, step_title
@@ -213,7 +213,7 @@ class Sentences:
             return ". ".join([text, *self.workings(node, entries, period)])
         if entered and period not in participation.overridden_by_content.get(node.id, ()):
             return entered
-        if not entered and period in periods_in_another_post(evidence, node.id):
+        if not entered and period in periods_without(evidence, node.id):
             return ""
         # It is exempt, or its content is exempt or has points. Any points of its own then do not count.
         applies = any(other.id == node.id for other in participation.applying[period])

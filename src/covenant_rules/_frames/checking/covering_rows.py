@@ -19,6 +19,7 @@ import polars as pl
 from covenant_rules._common.diagnostics import SpecError
 from covenant_rules._common.memo import once_per_value
 from covenant_rules._engine.compiled.covenant import Content, Covenant
+from covenant_rules._engine.compiled.dated_criteria import changes_its_table
 from covenant_rules._engine.formula.tree import Symbol
 from covenant_rules._engine.scoring.division import Division, division_of
 from covenant_rules._engine.scoring.evidence import evidence_of
@@ -267,7 +268,10 @@ def _is_exempt_by_registration(group: RowGroup, key: str) -> Mask:
 
     def is_exempt(situation: Situation) -> bool:
         participation = situation.evidence.participation
-        if not (situation.evidence.registration.posts or participation.lapsed):
+        has_posts_or_dates = situation.evidence.registration.posts or changes_its_table(
+            group.covenant
+        )
+        if not (has_posts_or_dates or participation.lapsed):
             return False
         periods = [each for each in participation.counted_periods if period in ("", each)]
         exempt = participation.exempt

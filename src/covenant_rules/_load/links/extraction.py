@@ -14,6 +14,7 @@ from covenant_rules._common.language import Text, word
 from covenant_rules._common.names import NameIndex
 from covenant_rules._common.semantics import undone
 from covenant_rules._compiler.covenant.standard_points import has_scale_beyond_any_post
+from covenant_rules._compiler.covenant.tables import check_cover
 from covenant_rules._compiler.documents.problems import PathKey, Problems
 from covenant_rules._engine.awards.conclude import Conclusions, apply_policy, conclude_as_decided
 from covenant_rules._engine.awards.evaluate import State
@@ -21,6 +22,7 @@ from covenant_rules._engine.awards.facts import MAYBE, NO, YES
 from covenant_rules._engine.awards.numbers import Numbers
 from covenant_rules._engine.compiled.bloc import BUILT_IN_MEASURES, all_measures_of
 from covenant_rules._engine.compiled.covenant import Content, Covenant
+from covenant_rules._engine.compiled.dated_criteria import changes_its_table
 from covenant_rules._engine.compiled.links import EarlierAward, Extract, ResultColumn, column_key
 from covenant_rules._engine.compiled.posts import (
     points_of_fullest_post,
@@ -143,6 +145,7 @@ def extract_columns(
         if name not in link.from_:
             continue
         _check_standard_of_posts(standings.covenant, link, name, path, problems)
+        _check_dates_of_part(standings.covenant, link, name, path, problems)
         periods = _periods_taken(link, standings.covenant)
         with problems.collecting_errors((*path, "of")):
             # A class or an award is of the whole year, so it has one column whatever the periods.
@@ -183,6 +186,18 @@ def _check_standard_of_posts(
                 problems.add(
                     READS_SUM_OF_POSTS, (*path, "of"), node=node.id, points=node.points, own=own
                 )
+
+
+def _check_dates_of_part(
+    covenant: Covenant, link: Link, source: str, path: PathKey, problems: Problems
+) -> None:
+    """Refuse a *link* to a content or criterion that was in force for only a part of the source's year."""
+    if link.take in (Take.POINTS, Take.PERCENT) and link.of and changes_its_table(covenant):
+        with suppress(SpecError):  # an unknown name is reported with its column
+            titles = {name: node.title for name, node in covenant.nodes.items()}
+            part = _require_id(link.of[0], titles, source)
+            scored = [period.id for period in covenant.periods if period.weight]
+            check_cover([part], covenant, scored, (*path, "of"), problems)
 
 
 def _periods_taken(link: Link, covenant: Covenant) -> list[str | None]:

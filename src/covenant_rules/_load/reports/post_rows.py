@@ -1,4 +1,7 @@
-"""Which rows of a form belong to another post than the person holds, and so are not asked for."""
+"""Which rows of a form belong to another post than the person holds, and so are not asked for.
+
+A criterion that is not in force in a period is treated like another post's.
+"""
 
 from __future__ import annotations
 
@@ -9,6 +12,7 @@ from attrs import frozen
 
 from covenant_rules._common.memo import once_per_value
 from covenant_rules._engine.compiled.covenant import Covenant, Line, measures_needed_by
+from covenant_rules._engine.compiled.dated_criteria import parts_out_of_force
 from covenant_rules._engine.compiled.posts import parts_of_other_posts
 from covenant_rules._engine.formula.tree import Node
 from covenant_rules._load.tabular.cells import INVALID, WAIVER
@@ -54,12 +58,13 @@ class OtherPosts:
     def _names(self, period: str | None) -> Iterator[_Names]:
         periods = self.covenant.period_ids if period is None else (period,)
         for each in periods:
-            yield _names_of_other_posts(self.covenant, self.posts.get(each, ""))
+            out_of_force = parts_out_of_force(self.covenant, each)
+            yield _names_of_other_posts(self.covenant, self.posts.get(each, ""), out_of_force)
 
 
 @once_per_value
-def _names_of_other_posts(covenant: Covenant, post: str) -> _Names:
-    parts = parts_of_other_posts(covenant, post)
+def _names_of_other_posts(covenant: Covenant, post: str, out_of_force: frozenset[str]) -> _Names:
+    parts = parts_of_other_posts(covenant, post) | out_of_force
     if not parts:
         return _Names(parts, parts, parts, parts)
     theirs = [line for each in covenant.criteria if each.id in parts for line in each.lines]

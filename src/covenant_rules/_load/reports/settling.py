@@ -6,7 +6,8 @@
 3. A later entry is taken. Earlier stated points that it may change are set aside, and so is an earlier exemption.
 4. What remains is refused: a later change under agreed points, and a collision within one stage.
 
-Points count only in the periods in which a person has their post. Those for a whole year are also refused if the
+Points count only in the periods in which a person has their post, and the criterion is in force.
+Those for a whole year are also refused if the
 total does not follow them (`levelling.py`).
 `covers.py` says what points cover, and `history.py` which entry is later.
 """
@@ -28,7 +29,11 @@ from covenant_rules._engine.formula.interval import Interval
 from covenant_rules._engine.formula.rounding import round_exact
 from covenant_rules._engine.scoring.evidence import UnitEvidence
 from covenant_rules._engine.scoring.lifted_exemptions import lifted_exemptions
-from covenant_rules._engine.scoring.participation import has_row_for, post_exemptions
+from covenant_rules._engine.scoring.participation import (
+    date_exemptions,
+    has_row_for,
+    post_exemptions,
+)
 from covenant_rules._engine.scoring.possible_points import limits_of_stated
 from covenant_rules._engine.scoring.underlying_points import (
     Assumption,
@@ -46,6 +51,7 @@ from covenant_rules._load.tabular.cells import AGREED, NOT_APPLICABLE, STATED, W
 
 COLLISION = "E508"
 OTHER_POST = "E509"
+OUT_OF_FORCE = "E368"
 
 Periods = Sequence[str | None]
 
@@ -102,7 +108,9 @@ class _Settler:
         self.history = history
         self.ages = dict(history.ages)
         self.entries = history.as_of(len(history.steps))
-        self.posts = post_exemptions(self.covenant, evidence.registration)
+        self.out_of_force = date_exemptions(self.covenant)
+        # A criterion that is not in force is treated like another post's.
+        self.posts = post_exemptions(self.covenant, evidence.registration) | self.out_of_force
         self.parents = {
             criterion.id: content.id
             for content in self.covenant.contents
@@ -222,7 +230,11 @@ class _Settler:
             return
         points = self.entries[key]
         self._remove(key)
-        if points and self._points(parts.name, periods, self.entries, as_counted).exact != points:
+        if all(has_row_for(self.out_of_force, parts.name, each) for each in periods):
+            if points:
+                error = diagnostic(OUT_OF_FORCE, row=key, unit=self.original.report.unit)
+                self.result.refusals.append((error, [key]))
+        elif points and self._points(parts.name, periods, self.entries, as_counted).exact != points:
             posts = self.original.registration.posts
             held = dict.fromkeys(posts.get(period) or posts.get(None, "") for period in periods)
             error = diagnostic(

@@ -31,6 +31,7 @@ from covenant_rules._engine.compiled.covenant import (
     own_measures,
     underlying_measures,
 )
+from covenant_rules._engine.compiled.dated_criteria import changes_its_table
 from covenant_rules._engine.compiled.printed_numbers import format_figure, format_number
 from covenant_rules._engine.compiled.switches import Role
 from covenant_rules._engine.compiled.titles import (
@@ -292,6 +293,8 @@ class _GeneralTerms:
         ]
         if spans:
             yield self.say("periods_dated", "; ".join(spans))
+        if changes_its_table(covenant):
+            yield self.say("dated_criteria")
         if covenant.periods and (covenant.ranking.tie_breakers or self.year.standings.bloc.awards):
             # Ties and conditions may read a node's points or the bonus, so say that these are means too.
             yield self.say("means_of_periods")

@@ -24,10 +24,10 @@ from covenant_rules._engine.compiled.titles import (
 )
 from covenant_rules._engine.formula.tree import Constant, Symbol
 from covenant_rules._engine.formula.units_of_measure import is_unit_of_measure, states_denomination
-from covenant_rules._engine.model.terms import Combine, NotApplicable
+from covenant_rules._engine.model.terms import ALWAYS, Combine, NotApplicable
 from covenant_rules._engine.rules.indicators import TARGET
 from covenant_rules._explain.rules.line_clauses import NO_TARGETS
-from covenant_rules._explain.rules.methods import Method, join_paragraphs, target_texts
+from covenant_rules._explain.rules.methods import Method, join_paragraphs, span_text, target_texts
 from covenant_rules._explain.rules.quotations import Quotations
 from covenant_rules._explain.rules.slot_rules import slot_rule_texts
 from covenant_rules._explain.rules.standard_points import IN_NUMBERS, Standard
@@ -99,6 +99,8 @@ def terms_text(
     if not isinstance(node, Covenant):
         if node.weight != 1:
             terms.append(year.say("weight", format_number(node.weight, language, exactly=True)))
+        if isinstance(node, Criterion) and node.valid != ALWAYS:
+            terms.append(say("clauses.valid", language, span_text(node.valid, language)))
         if may_be_claimed(node):
             terms.append(_exemption_text(year, node))
     return upper_first("; ".join(terms))
