@@ -183,7 +183,7 @@ class Places:
 
     def path_of_name(self, name: str, key: str, around: PathKey) -> PathKey:
         """Return the path inside *around* where *name* is written under *key*, alone or in a list, else *around*."""
-        return self._paths_by_name.get((name, key, around), around)
+        return self._paths_by_name.get((name, key, self.without_alias(around)), around)
 
     @cached_property
     def _paths_by_name(self) -> Mapping[tuple[str, str | int, PathKey], PathKey]:

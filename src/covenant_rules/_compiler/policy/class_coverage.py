@@ -18,7 +18,17 @@ from attrs import frozen
 from covenant_rules._engine.awards.evaluate import expand_named_conditions
 from covenant_rules._engine.formula.quantity import ANY, Quantity, Unit
 from covenant_rules._engine.formula.table import Band
-from covenant_rules._engine.model.conditions import AllOf, AnyOf, Condition, Marked, Measured, Not
+from covenant_rules._engine.model.conditions import (
+    AllOf,
+    AnyOf,
+    Condition,
+    InPeriods,
+    Marked,
+    Measured,
+    Not,
+    with_band,
+)
+from covenant_rules._engine.model.policy import counted_terms
 
 if TYPE_CHECKING:
     from covenant_rules._engine.model.policy import ClassRule, Policy
@@ -135,7 +145,7 @@ def _expanded(policy: Policy, condition: Condition) -> Condition:
 def _variable_of(condition: Condition) -> Variable:
     """Return what a simple condition looks at; `points >= 90` and `points < 70` have the same variable."""
     if isinstance(condition, Measured):
-        return Measured(condition.what, Band(), condition.node)
+        return with_band(condition, Band())
     return condition
 
 
@@ -196,8 +206,10 @@ def _sample_values(
                 quantity = policy.measures[name].quantity
             case Measured("rank"):
                 quantity = Quantity(Unit.COUNT, 1, max(1, ranked))
-            case Measured("percent" | "weakest"):
+            case Measured("percent" | "weakest") | InPeriods(way="percent"):
                 quantity = SHARE
+            case InPeriods():
+                quantity = Quantity(Unit.COUNT, 0, len(counted_terms(policy, variable)))
             case Measured():
                 quantity = ANY
             case _:  # a fact
@@ -215,5 +227,5 @@ def _is_veto_line(variable: Variable) -> bool:
 def _describe(variable: Variable, value: Fraction) -> Condition:
     """Return the condition that *variable* has just this *value*."""
     if isinstance(variable, Measured):
-        return Measured(variable.what, Band(value, value), variable.node)
+        return with_band(variable, Band(value, value))
     return variable if value == YES else Not(variable)

@@ -12,7 +12,8 @@ from covenant_rules._compiler.policy.references import Reference
 from covenant_rules._compiler.structuring import missing_key_error
 from covenant_rules._engine.compiled.covenant import Effect
 from covenant_rules._engine.formula.quantity import Measure
-from covenant_rules._engine.model.awards import Awards, Election
+from covenant_rules._engine.model.awards import Awards, Election, PeriodRules
+from covenant_rules._engine.model.conditions import Condition, walk_condition
 from covenant_rules._engine.model.policy import AwardRule, ClassRule, Named, Policy
 
 if TYPE_CHECKING:
@@ -42,6 +43,15 @@ _NOUN_BY_SORT = {
     "within": "base",
     "unit": "person",
 }
+
+
+def all_conditions(rules: Awards | PeriodRules) -> Iterator[tuple[PathKey, Condition]]:
+    """Yield every condition, nested ones too, after the path of the entry of `when` that it stands in."""
+    for section in RULE_SECTIONS:
+        for number, rule in enumerate(getattr(rules, section, ())):  # a period has no awards
+            for position, condition in enumerate(rule.when):
+                for inner in walk_condition(condition):
+                    yield (section, number, "when", position), inner
 
 
 @frozen
@@ -116,6 +126,8 @@ class Context:
         A workbook has an empty cell for the key. In a file without one, the error points at *needed_by* or *path*.
         """
         places = self.problems.places
-        span = places.cells.get((*path, key)) or places.of(needed_by or path, key=True)
+        span = places.cells.get(places.without_alias((*path, key))) or places.of(
+            needed_by or path, key=True
+        )
         error = evolve(missing_key_error(key, choices, places), span=span)
         self.problems.diagnostics.append(places.with_column_heads(error))

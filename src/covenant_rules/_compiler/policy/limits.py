@@ -49,6 +49,11 @@ def with_numeric_limits(document: Document, covenant: Covenant, problems: Proble
     return evolve(document, value=reader.rewrite(document.value, ()))
 
 
+def _within_rules(path: PathKey) -> PathKey:
+    """Return *path* without its beginning `periods[N]`, since a period's rules are written like the year's."""
+    return path[2:] if path[0:1] == ("periods",) and path[2:] else path
+
+
 def _may_punish(class_rule: dict[str, Plain]) -> bool:
     """Say whether a class takes even a unit without points, as "Failed, for whoever was reprimanded" does."""
     points = class_rule.get("points")
@@ -63,7 +68,7 @@ def _prefers_later_levels(band: Band, path: PathKey) -> bool:
 
     A named condition may stand in either, so it prefers nothing.
     """
-    section = path[0]
+    section = _within_rules(path)[0]
     if section not in (*_GRANTING_SECTIONS, *_BARRING_SECTIONS):
         return False
     negations = path.count("not") + (section in _BARRING_SECTIONS)
@@ -88,7 +93,7 @@ class _Reader:
         if path[-1:] == ("measure",):
             return self._comparison(value, (*path, "is"))
         reader = self
-        if path[:-1] == ("classes",) and _may_punish(value):
+        if _within_rules(path)[:-1] == ("classes",) and _may_punish(value):
             reader = evolve(self, checks_level_order=False)
         return {key: reader.rewrite(inner, (*path, key)) for key, inner in value.items()}
 

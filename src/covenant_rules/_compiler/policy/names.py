@@ -32,6 +32,8 @@ MAX_PIECES = 6  # into which commas may cut one name
 
 def with_ids(shape: Awards, bloc: Bloc, problems: Problems) -> Awards:
     """Return *shape* with ids where its facts have names; an unknown name stays, to be reported as such."""
+    if shape.facts is None:
+        return shape
     # The policy is not compiled yet, and this stand-in only serves to look up titles.
     policy = Policy(
         shape.covenant,
@@ -40,7 +42,7 @@ def with_ids(shape: Awards, bloc: Bloc, problems: Problems) -> Awards:
         awards=(*shape.awards, *(election.office for election in shape.elections)),
         ballots=tuple(shape.ballots),
         due=tuple(shape.reports),
-        year=shape.facts or Facts(),
+        year=shape.facts,
     )
     resolver = _Resolver(_lookups_by_sort(policy, bloc), problems)
     return evolve(shape, facts=resolver.resolve(shape.facts, Facts, ("facts",)))

@@ -170,7 +170,11 @@ def _check_amount(amount: Amount, path: PathKey, problems: Problems) -> bool:
         return False
     # `percent: 0.2` may stand for 20 %, while `share: 1/500` has one reading.
     at = (*path, "percent")
-    if percent is not None and percent < 1 and at in problems.places.values:
+    if (
+        percent is not None
+        and percent < 1
+        and problems.places.without_alias(at) in problems.places.values
+    ):
         own_help = word("fractions.in_quota").filled(percent * 100)
         problems.add(
             FRACTION_FOR_PERCENT, at, value=percent, meant=percent * 100, own_help=own_help

@@ -107,16 +107,16 @@ def _can_all_hold(when: Iterable[conditions.Condition], ranked: int) -> bool:
 
     A rank goes from 1 to *ranked*. Conditions under `any` or `not` are not looked at.
     """
-    bands_by_number: dict[tuple[str, str | None], list[Band]] = defaultdict(list)
+    bands_by_number: dict[conditions.Measured, list[Band]] = defaultdict(list)
     pending = list(when)
     for condition in pending:  # the list grows by the operands of each `all`
         if isinstance(condition, conditions.AllOf):
             pending += condition.parts
         elif isinstance(condition, conditions.Measured):
-            bands_by_number[condition.what, condition.node].append(condition.band)
+            bands_by_number[conditions.with_band(condition, Band())].append(condition.band)
     # If the bands of a number share any value, then one at or beside their limits is among them.
-    for (kind, _), bands in bands_by_number.items():
-        quantity = Quantity(Unit.COUNT, 1, max(1, ranked)) if kind == "rank" else ANY
+    for number, bands in bands_by_number.items():
+        quantity = Quantity(Unit.COUNT, 1, max(1, ranked)) if number.what == "rank" else ANY
         samples = quantity.probes([limit for band in bands for limit in band.limits])
         if not any(all(band.holds(value) for band in bands) for value in samples):
             return False

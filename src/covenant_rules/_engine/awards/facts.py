@@ -26,7 +26,13 @@ from covenant_rules._engine.awards.post_groups import posts_as_groups, posts_hel
 from covenant_rules._engine.compiled.bloc import Links
 from covenant_rules._engine.compiled.posts import lacking_parts
 from covenant_rules._engine.formula.interval import Interval
-from covenant_rules._engine.model.conditions import AllOf, Marked, Measured, walk_condition
+from covenant_rules._engine.model.conditions import (
+    AllOf,
+    InPeriods,
+    Marked,
+    Measured,
+    walk_condition,
+)
 from covenant_rules._engine.model.policy import ALL, AwardRule, Ballot, ClassRule, Due, Policy
 from covenant_rules._engine.scoring.scorecard import Scorecard
 from covenant_rules._engine.scoring.standing import Result, Standings
@@ -117,6 +123,8 @@ class Facts:
 
     def column(self, condition: Measured, award: str) -> Mapping[str, Interval]:
         """Return the number that *condition* tests, by unit; ranks follow withdrawals from *award*."""
+        if isinstance(condition, InPeriods):
+            return self.numbers.term_classes.column(condition)
         return self.numbers.column(condition.what, _name_of(condition, award))
 
     def measured(self, condition: Measured, award: str, who: str) -> tuple[Fact, ...]:
@@ -127,6 +135,9 @@ class Facts:
         value = self.column(condition, award).get(who)
         if value is None:
             return ()
+        if isinstance(condition, InPeriods):
+            terms = self.numbers.term_classes.describe(who, condition)
+            return (Fact(who, condition.what, ", ".join(condition.classes), value, terms),)
         name = _name_of(condition, award)
         description = self.numbers.describe(who, condition.what, name)
         linked = self.standings.bloc.links.figures_of(who, self.standings.stage)

@@ -5,7 +5,14 @@ from __future__ import annotations
 from collections.abc import Sequence
 
 from covenant_rules._engine.formula.quantity import ANY as ANY_NUMBER
-from covenant_rules._engine.model.conditions import AnyOf, Condition, Marked, Measured, Not
+from covenant_rules._engine.model.conditions import (
+    AnyOf,
+    Condition,
+    Marked,
+    Measured,
+    Not,
+    with_band,
+)
 from covenant_rules._engine.model.policy import NEXT, ClassRule, Policy
 
 
@@ -37,8 +44,8 @@ def _implies(met: Condition, required: Condition) -> bool:
             return _implies(unwanted, excluded)
         case Marked(kind, names), Marked(required_kind, allowed):  # the names are alternatives
             return kind == required_kind and set(names) <= set(allowed)
-        case Measured(kind, band, node), Measured(required_kind, required_band, required_node):
+        case Measured(_, band) as number, Measured(_, required_band) as required_number:
             samples = ANY_NUMBER.probes([*band.limits, *required_band.limits])
             is_inside = all(required_band.holds(value) for value in samples if band.holds(value))
-            return is_inside and (kind, node) == (required_kind, required_node)
+            return is_inside and with_band(number, required_band) == required_number
     return met == required

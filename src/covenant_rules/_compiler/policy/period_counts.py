@@ -1,0 +1,62 @@
+"""Check the conditions that count terms: there must be terms with rules to count, and each must have those classes."""
+
+from __future__ import annotations
+
+from itertools import pairwise
+
+from covenant_rules._compiler.documents.problems import PathKey
+from covenant_rules._compiler.policy.context import Context, all_conditions
+from covenant_rules._compiler.policy.period_rules import OVERLAPPING_TERMS, read_term
+from covenant_rules._engine.model.conditions import InPeriods
+from covenant_rules._engine.model.policy import ClassedTerm, counted_terms
+
+NOTHING_TO_COUNT = "E860"
+TERM_NOT_COUNTABLE = "E861"
+CLASS_NOT_IN_TERM = "E862"
+
+
+def check_period_counts(context: Context) -> None:
+    """Report each condition `periods` that has no terms to count, or asks for a class that one of them lacks."""
+    for path, condition in all_conditions(context.shape):
+        if not isinstance(condition, InPeriods):
+            continue
+        if not context.policy.terms:
+            context.problems.add(NOTHING_TO_COUNT, path)
+            continue
+        _check_among(condition, path, context)
+        terms = counted_terms(context.policy, condition)
+        _check_apart(terms, path, context)
+        for name in condition.classes:
+            _check_class(name, terms, path, context)
+
+
+def _check_among(condition: InPeriods, path: PathKey, context: Context) -> None:
+    problems = context.problems
+    for name in condition.among:
+        if any(name in term.names for term in context.policy.terms):
+            continue
+        at = problems.places.path_of_name(name, "among", path)
+        if read_term(name, context.bloc.covenant, at, problems) is not None:
+            names = ", ".join(term.name for term in context.policy.terms)
+            problems.add(TERM_NOT_COUNTABLE, at, period=name, periods=names)
+
+
+def _check_apart(terms: tuple[ClassedTerm, ...], path: PathKey, context: Context) -> None:
+    """Refuse to count two terms that share a period, such as a quarter and one of its months."""
+    for earlier, later in pairwise(terms):
+        if not set(earlier.periods).isdisjoint(later.periods):
+            context.problems.add(OVERLAPPING_TERMS, path, first=earlier.title, second=later.title)
+            return
+
+
+def _check_class(
+    name: str, terms: tuple[ClassedTerm, ...], path: PathKey, context: Context
+) -> None:
+    for term in terms:
+        known = [rule.id for rule in term.policy.classes]
+        if name not in known:
+            at = context.problems.places.path_of_name(name, "class", path)
+            context.problems.add_unknown_name(
+                CLASS_NOT_IN_TERM, at, name=name, names=known, period=term.title
+            )
+            return
