@@ -96,6 +96,7 @@ _IGNORED_FIELDS = {
     "headings",
     "source",
     "unranked_because",
+    "ranked_before",
     "wording",
     "documents",
     "ready",

@@ -32,6 +32,7 @@ from covenant_rules._common.disk import mode_of, set_mode
 from covenant_rules._common.language import Language, word
 from covenant_rules._compiler.documents.in_memory import Given, Readable
 from covenant_rules._compiler.documents.problems import read_data
+from covenant_rules._engine.scoring.term_blocs import has_rules_for_periods
 from covenant_rules._frames.batch_files import (
     as_table,
     check_paths,
@@ -52,7 +53,7 @@ from covenant_rules._frames.not_plain import FEWEST_ROWS, NotPlainError
 from covenant_rules._frames.outcome import UNITS_WITHOUT_ROW, Outcome, Request
 from covenant_rules._frames.progress import Watch, as_progress_callback
 from covenant_rules._frames.reading.cells import TOO_FINE, BadCell
-from covenant_rules._frames.reading.names import UNKNOWN_TARGET, has_unlike_targets
+from covenant_rules._frames.reading.names import POINT_KINDS, UNKNOWN_TARGET, has_unlike_targets
 from covenant_rules._frames.reading.oddities import without_oddities
 from covenant_rules._frames.reading.periods import has_period_column
 from covenant_rules._frames.reading.sources import (
@@ -484,6 +485,10 @@ def _score_columns(
     fractions: FractionFinder | None = None,
 ) -> Outcome:
     """Score *table* chunk by chunk. Scores beyond `MAX_CELLS_HELD` wait as files in *folder*, if there is one."""
+    if request.period is not None and has_rules_for_periods(request.bloc):
+        points = (each.key for each in table.meanings.values() if each.kind in POINT_KINDS)
+        if any("@" not in key for key in points):  # these count in no period
+            raise NotPlainError(cause="points_for_year")
     scorer = Scorer(request, table, fractions)
     # One refused cell ends a strict run; only a small table is scored to its end.
     stops_at_error = request.strict and table.source.cells > SMALL_CELLS

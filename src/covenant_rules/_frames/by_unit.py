@@ -34,6 +34,7 @@ from covenant_rules._engine.formula.typed_numbers import has_percent_sign
 from covenant_rules._engine.scoring.cards import scorecard_of
 from covenant_rules._engine.scoring.evidence import evidence_of
 from covenant_rules._engine.scoring.scorecard import Scorecard, Status
+from covenant_rules._engine.scoring.term_blocs import bloc_of_periods, registrations_for_term
 from covenant_rules._frames.checking.checks import replaced_target_warning
 from covenant_rules._frames.checking.plausibility import percent_targets
 from covenant_rules._frames.checking.refused_cells import bad_cell, cells_at_fault
@@ -85,9 +86,14 @@ def score_by_unit(request: Request, source: Path | Given) -> Outcome:
     """
     table = _read_and_check(request, source)
     registrations = table.registrations
-    listed = tuple(registrations[unit] for unit in table.listed_units if unit in registrations)
     # The reports were checked against the whole year, but the request may score only one period.
-    bloc = evolve(table.bloc, covenant=request.registry.bloc.covenant, registrations=listed)
+    bloc = evolve(table.bloc, covenant=request.registry.bloc.covenant)
+    if request.period is not None:
+        bloc = bloc_of_periods(bloc) or bloc
+        in_term = registrations_for_term(bloc.covenant, tuple(registrations.values()))
+        registrations = dict(zip(registrations, in_term, strict=True))
+    listed = tuple(registrations[unit] for unit in table.listed_units if unit in registrations)
+    bloc = evolve(bloc, registrations=listed)
     stage = find_stage(table.stage, bloc.stages) or table.stage
     layout, scores = _score_accepted(request, bloc, stage, table.refused_units)
     rows = _with_scores(_unit_columns(bloc, stage, table.listed_units, registrations), scores)

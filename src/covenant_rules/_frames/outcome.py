@@ -26,6 +26,7 @@ from covenant_rules._engine.compiled.covenant import Covenant
 from covenant_rules._engine.formula.rounding import TABLE_DECIMALS
 from covenant_rules._engine.model import covenant as model
 from covenant_rules._engine.scoring.periods import covenant_for_period
+from covenant_rules._engine.scoring.term_blocs import has_rules_for_periods, registrations_for_term
 from covenant_rules._frames.reading.cells import BadCell
 from covenant_rules._frames.reading.spellings import NO_BLOC_NUMBER, one_spelling
 from covenant_rules._frames.reading.unit_registry import UnitRegistry, registry_of
@@ -88,8 +89,10 @@ class Request:
     def registry(self) -> UnitRegistry:
         """The registrations, with the covenant that scores the year or the wanted *period*."""
         year = self.year_covenant
-        scored = year if self.period is None else covenant_for_period(year, self.period)
-        return registry_of(scored, self.bloc.registrations)
+        if self.period is None:
+            return registry_of(year, self.bloc.registrations)
+        scored = covenant_for_period(year, self.period)
+        return registry_of(scored, registrations_for_term(scored, self.bloc.registrations))
 
     @property
     def scores_absent_units(self) -> bool:
@@ -118,7 +121,8 @@ def minimal_bloc(
     log_doubts(_warnings_for_any_table(covenant), owner_of_warnings)
     covenant = for_new_figures(covenant)
     registrations = registrations or covenant.registrations
-    if covenant.links.figures:  # figures that are taken from other years must be kept
+    # Figures that are taken from other years must be kept, and so must the rules that bear on a period's total.
+    if covenant.links.figures or has_rules_for_periods(covenant):
         return evolve(covenant, registrations=registrations, reports=())
     return Bloc(covenant.covenant, registrations)
 

@@ -98,6 +98,12 @@ class ParsedAwards:
         sizes_after = (len(scope.measures), len(scope.computed), len(scope.ready))
         return cls(expanded, problems, texts, takes_from_sectors=sizes_after != sizes_before)
 
+    @property
+    def has_rules_for_periods(self) -> bool:
+        """Whether it has the key `periods`, with which points for the whole year count in none of them."""
+        written = self.document.value if self.document else None
+        return isinstance(written, dict) and "periods" in written
+
     def take(self, diagnostics: list[Diagnostic], texts: dict[str, str]) -> Document | None:
         """Return the parsed awards, and add their diagnostics and text to those of a load."""
         diagnostics += self.problems

@@ -270,8 +270,10 @@ def _run_phases(
         diagnostics,
         texts=dict(definition.texts),
         source_finder=partial(source_finder, files, registry),
-        # Awards that bring in a sector's measures are read even where only ranks are needed.
-        concludes=concludes or definition.awards.takes_from_sectors,
+        # Awards that bring in a sector's measures, or bear on periods' totals, are read even for ranks alone.
+        concludes=concludes
+        or definition.awards.takes_from_sectors
+        or definition.awards.has_rules_for_periods,
         wants_advice=wants_advice,
         has_registrations=bool(definition.registrations),
     )

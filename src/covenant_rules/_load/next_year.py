@@ -24,6 +24,7 @@ from covenant_rules._load.definition import definition
 from covenant_rules._load.links.movements import lasts_several_years
 from covenant_rules._load.links.structuring import LAST_YEAR, YEAR
 from covenant_rules._load.next_links import next_links
+from covenant_rules._load.next_table import with_last_table
 from covenant_rules._load.next_values import (
     Values,
     carried_over,
@@ -44,6 +45,7 @@ def next_year(
 
     Dates move by a year, and so does the year in the title of an award, a ballot or a report.
     Targets, those in slots too, ballots, violations and units that have ended are left behind.
+    A table that changed during the year goes on as it stood at the end.
     A target in a slot becomes `registered`, unless a ready criterion needs its number, such as for a limit.
 
     The part `links` calls the old year `last-year`. From that source it takes the awards, and for each measure
@@ -75,7 +77,7 @@ def next_year(
         days = Text.each(partial(span_text, bloc.covenant.year))
         warnings.append(diagnostic(PROLONGED, days=days))
     new_edition = edition or move_years(old_edition, old_years)
-    covenant = _next_covenant(parts["covenant"], new_edition, old_years)
+    covenant = _next_covenant(with_last_table(parts, bloc.covenant), new_edition, old_years)
 
     ended = _ended_units(bloc)
     new_ids: dict[str, str] = {}

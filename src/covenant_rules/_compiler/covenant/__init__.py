@@ -6,6 +6,7 @@ Start at `builder.py`, which compiles contents, criteria, caps and the ranking.
 2. `nesting.py`, `like.py` and `ready.py` write out nested criteria, `like:`, and `use:` or `indicator:`.
 3. `lines.py` makes a proved formula of each line. `setting_numbers.py` and `band_tables.py` read its settings.
 4. `registrations.py` compiles the units with their targets and slots, and `slot_rules.py` a slot's rule for all units.
+   `dated_mergers.py` gives the units of a merger their days.
 5. `lints.py` warns of a covenant that loads but seems wrong. `line_lints.py` tries the rules of its lines,
    `reachable_points.py` proves which points it can give, and `standard_points.py` checks that points add up.
    `tables.py` does that for each period, where criteria have dates.

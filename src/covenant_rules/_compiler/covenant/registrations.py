@@ -18,6 +18,7 @@ from covenant_rules._common.memo import once_per_value
 from covenant_rules._common.names import clean_name
 from covenant_rules._common.progress import track_progress
 from covenant_rules._common.semantics import undone
+from covenant_rules._compiler.covenant.dated_mergers import with_dates_of_mergers
 from covenant_rules._compiler.covenant.kept_lines import cached_lines
 from covenant_rules._compiler.covenant.line_lints import refuse_reversed_lines
 from covenant_rules._compiler.covenant.lines import compile_lines
@@ -100,6 +101,7 @@ def compile_registrations(
     warn_of_unequal_slots(covenant, registrations, problems)
     roster = Roster(tuple(_with_meant_shares(registrations)))
     _check_divisions(roster, positions, problems)
+    roster = with_dates_of_mergers(roster, covenant, positions, problems)
     _check_absorbed(roster, positions, problems)
     if len(roster.bloc_names) > 1:  # each unit must then say in which bloc it is ranked
         for name in roster.without_bloc:
@@ -157,8 +159,11 @@ def _check_absorbed(roster: Roster, positions: Mapping[str, int], problems: Prob
         # A workbook names a former unit by its title, although its row may have another id.
         if former not in absorbed and is_workbook and not unit.merged_from:
             former = id_of(unit.title.vi)
-        if former in absorbed and unit.ranked:
-            titles = [roster.registrations[name].title for name in roster.successors[former]]
+        # A faulty `merged_in` has its own error.
+        successors = [roster.registrations[name] for name in roster.successors.get(former, ())]
+        is_dated = former == unit.unit and all(each.merged_in for each in successors)
+        if former in absorbed and unit.ranked and not is_dated:
+            titles = [each.title for each in successors]
             path = ("units", positions[unit.unit], "unit")
             problems.add(
                 MERGED_BUT_LISTED, path, former=unit.title, successors=Text.joined(", ", titles)

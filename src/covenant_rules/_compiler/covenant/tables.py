@@ -21,6 +21,7 @@ from covenant_rules._compiler.covenant.standard_points import (
 )
 from covenant_rules._engine.compiled.covenant import Content, Covenant, Criterion, averaging_of
 from covenant_rules._engine.compiled.dated_criteria import (
+    dated_parts,
     has_dates,
     parts_out_of_force,
     scored_tables,
@@ -156,11 +157,7 @@ def check_cover(
     A criterion of January and February alone must not stand for the year. So of the *parts* that a rule, the
     tie-breakers or a link names, those with dates must take over from each other.
     """
-    dated = [
-        part
-        for part in parts
-        if any(part in parts_out_of_force(covenant, period) for period in periods)
-    ]
+    dated = [part for part in parts if part in dated_parts(covenant)]
     uncovered = [
         period.title
         for period in covenant.periods

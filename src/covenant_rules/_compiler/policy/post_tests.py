@@ -2,6 +2,7 @@
 
 A *test* asks for the points or the percentage of a *part*, a content or criterion, that some post lacks. So
 `any: [work >= 80, team >= 80]` asks 80 of a clerk's work and of a leader's team, and so does the same under `all`.
+A part that is in force only in some periods is treated alike: whoever is scored in none of them lacks it.
 """
 
 from __future__ import annotations
@@ -12,9 +13,14 @@ from typing import TypeVar
 from attrs import evolve, field, frozen
 
 from covenant_rules._common.semantics import undone
-from covenant_rules._engine.awards.entrants import POST
+from covenant_rules._engine.awards.entrants import IN_FORCE, POST
 from covenant_rules._engine.awards.evaluate import expand_named_conditions
 from covenant_rules._engine.compiled.covenant import Covenant
+from covenant_rules._engine.compiled.dated_criteria import (
+    changes_its_table,
+    dated_parts,
+    parts_out_of_force,
+)
 from covenant_rules._engine.compiled.posts import lacking_parts
 from covenant_rules._engine.model.conditions import (
     AllOf,
@@ -33,7 +39,7 @@ Parts = frozenset[str]
 
 def with_tests_of_own_posts(policy: Policy, covenant: Covenant) -> Policy:
     """Return *policy* with each test that some post leaves out made to depend on the person's post."""
-    if not covenant.posts or undone("each-gets-their-due"):
+    if not (covenant.posts or changes_its_table(covenant)) or undone("each-gets-their-due"):
         return policy
     tests = PostTests.of(policy, covenant)
 
@@ -50,20 +56,24 @@ def with_tests_of_own_posts(policy: Policy, covenant: Covenant) -> Policy:
 
 @frozen(eq=False)
 class PostTests:
-    """Finds the tests among the conditions of a *policy*. *lacking* has, for each post, the parts that it lacks.
+    """Finds the tests among the conditions of a *policy*. *lacking* has, for each post and table, what it lacks.
 
     Answers are kept, since named conditions may be used many times.
     """
 
     policy: Policy
     lacking: Sequence[Parts]
+    dated: Parts
     _parts: dict[Condition, Parts] = field(factory=dict, init=False)
     _guarded: dict[Condition, Condition] = field(factory=dict, init=False)
 
     @classmethod
     def of(cls, policy: Policy, covenant: Covenant) -> PostTests:
         """Return the tests of *policy* under the posts of *covenant*."""
-        return cls(policy, [lacking_parts(covenant, [post]) for post in covenant.posts])
+        by_post = [lacking_parts(covenant, [post]) for post in covenant.posts] or [Parts()]
+        by_table = {parts_out_of_force(covenant, period) for period in covenant.period_ids}
+        lacking = [of_post | of_table for of_post in by_post for of_table in by_table]
+        return cls(policy, lacking, dated_parts(covenant))
 
     def left_out(self, group: AllOf | AnyOf, lacking: Parts) -> set[int]:
         """Return the positions of the operands that are left out for somebody who is *lacking* these parts."""
@@ -80,7 +90,8 @@ class PostTests:
         for number, written in enumerate(group.parts):
             operand = self._guard_inside(written)
             if number in left_out:
-                has_post = Marked(POST, sorted(self._parts_of_operand(written, group)))
+                tested = self._parts_of_operand(written, group)
+                has_post = Marked(IN_FORCE if tested & self.dated else POST, sorted(tested))
                 is_all = isinstance(group, AllOf)
                 operand = AnyOf((Not(has_post), operand)) if is_all else AllOf((has_post, operand))
             operands.append(operand)
@@ -118,7 +129,8 @@ class PostTests:
         """Return the parts that *condition* tests, if it consists of nothing but tests."""
         match condition:
             case Measured("points" | "percent", _, str(part)):
-                return Parts({part}) if any(part in parts for parts in self.lacking) else Parts()
+                may_lack = part in self.dated or any(part in parts for parts in self.lacking)
+                return Parts({part}) if may_lack else Parts()
             case Not(inner) | OfUnit(inner):
                 return self._parts_tested(inner)
             case AllOf(operands) | AnyOf(operands):

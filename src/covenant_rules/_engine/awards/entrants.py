@@ -25,11 +25,14 @@ EXEMPT = "exempt"  # the sort of the fact that nothing of a node applies to a un
 POST = (
     "post"  # that of the fact that a unit's post has a node; only loading writes such a condition
 )
+IN_FORCE = (
+    "in_force"  # like `POST`, where the node has dates: it is in the table of a period that counts
+)
 
 
 def is_unit_level_condition(condition: Condition) -> bool:
     """Say whether *condition* tests points, figures or a class, which for a person are those of their unit."""
-    is_class_or_post = isinstance(condition, Marked) and condition.what in ("class", POST)
+    is_class_or_post = isinstance(condition, Marked) and condition.what in ("class", POST, IN_FORCE)
     is_result = is_class_or_post or isinstance(condition, Measured)
     # When an old record is replayed, no condition passes from a person to their unit.
     return is_result and not undone("conditions-on-people")

@@ -12,7 +12,7 @@ from functools import cached_property
 from attrs import evolve, field, frozen
 
 from covenant_rules._common.language import Text
-from covenant_rules._engine.awards.entrants import EXEMPT, POST
+from covenant_rules._engine.awards.entrants import EXEMPT, IN_FORCE, POST
 from covenant_rules._engine.awards.numbers import Numbers
 from covenant_rules._engine.awards.phrases import (
     Fragment,
@@ -24,6 +24,7 @@ from covenant_rules._engine.awards.phrases import (
 )
 from covenant_rules._engine.awards.post_groups import posts_as_groups, posts_held
 from covenant_rules._engine.compiled.bloc import Links
+from covenant_rules._engine.compiled.dated_criteria import parts_never_in_force
 from covenant_rules._engine.compiled.posts import lacking_parts
 from covenant_rules._engine.formula.interval import Interval
 from covenant_rules._engine.model.conditions import (
@@ -34,6 +35,7 @@ from covenant_rules._engine.model.conditions import (
     walk_condition,
 )
 from covenant_rules._engine.model.policy import ALL, AwardRule, Ballot, ClassRule, Due, Policy
+from covenant_rules._engine.scoring.evidence import evidence_of
 from covenant_rules._engine.scoring.scorecard import Scorecard
 from covenant_rules._engine.scoring.standing import Result, Standings
 
@@ -212,21 +214,23 @@ def _exemptions(policy: Policy, numbers: Numbers) -> Iterator[Fact]:
 
 
 def _post_facts(policy: Policy, standings: Standings) -> Iterator[Fact]:
-    """Yield a fact for each part that a rule asks a post to have, and each unit that has it in a period that counts."""
+    """Yield a fact for each part that a rule asks a post or table to have, and each unit that has it in some period."""
     parts = {
-        part: phrase("asks_post", Item(part))
+        (condition.what, part): phrase(f"asks_{condition.what}", Item(part))
         for rule in (*policy.decisions, *policy.unclassified)
         for condition in walk_condition(AllOf(rule.when))
-        if isinstance(condition, Marked) and condition.what == POST
+        if isinstance(condition, Marked) and condition.what in (POST, IN_FORCE)
         for part in condition.names
     }
     if not parts:
         return
     for result in standings:
         lacking = lacking_parts(standings.covenant, posts_held(standings, result.unit))
-        for part, description in parts.items():
+        evidence = evidence_of(standings.bloc, standings.stage).of(result.unit)
+        lacking |= parts_never_in_force(standings.covenant, evidence.participation.counted_periods)
+        for (sort, part), description in parts.items():
             if part not in lacking:
-                yield Fact(result.unit, POST, part, YES, description)
+                yield Fact(result.unit, sort, part, YES, description)
 
 
 def _post_group_facts(policy: Policy, standings: Standings) -> Iterator[Fact]:

@@ -115,6 +115,8 @@ class Report(_FromFile):
     bloc: str | None = field(default=None, kw_only=True)
     awaited: frozenset[str] = field(default=frozenset(), kw_only=True)
     overruled: Mapping[str, str] = field(factory=dict, eq=False, repr=False, kw_only=True)
+    # The special rows that would hold without its points for the whole year, where those have displaced any.
+    _of_periods: Report | None = field(default=None, eq=False, repr=False, kw_only=True)
 
     def __repr__(self) -> str:
         """Return the unit, the stage and the number of values."""
@@ -166,6 +168,7 @@ def report_of_figures(
     put("stage", stage)
     put("values", values)
     put("bloc", None)
+    put("_of_periods", None)
     put("awaited", frozenset())
     empty: Mapping[str, object] = frozen_dict({})
     for name in _OTHER_MAPPINGS_OF_REPORT:
@@ -241,6 +244,8 @@ class Registration:
         bloc: the bloc within which it is ranked, where several blocs share the covenant.
         posts: the post that it holds, by period; under None where the year has no periods.
         shares: the per cent that it took over of each former unit that was divided.
+        merged_in: the period from which its merger counts; with None it answers for its predecessors all year.
+        ranked_before: the period in which it was merged into another, if it is ranked in the terms before that.
 
     >>> import covenant_rules as cr
     >>> bloc = cr.load("specs/nghe-an/du-thao/2025")
@@ -262,6 +267,8 @@ class Registration:
     bloc: str | None = field(default=None, kw_only=True)
     posts: Mapping[str | None, str] = field(factory=FrozenDict, hash=False, kw_only=True)
     shares: Mapping[str, Fraction] = field(factory=FrozenDict, hash=False, kw_only=True)
+    merged_in: str | None = field(default=None, kw_only=True)
+    ranked_before: str | None = field(default=None, kw_only=True)
 
     def __repr__(self) -> str:
         """Return the unit and its numbers of slots and targets."""
@@ -448,10 +455,21 @@ def measures_compared_in_slots(bloc: Bloc) -> tuple[str, ...]:
 
 def existed(valid: Dates, covenant: Covenant, registration: Registration) -> bool:
     """Say whether the days *valid* overlap both the covenant's year and the days on which a unit existed."""
-    year = covenant.year
-    # A merged unit answers for its predecessors, so for the whole year.
-    active = year if registration.merged_from else registration.active
-    return valid.meets(year) and valid.meets(active)
+    return valid.meets(covenant.year) and valid.meets(days_answered_for(covenant, registration))
+
+
+def days_answered_for(covenant: Covenant, registration: Registration) -> Dates:
+    """Return the days of a unit. A merged one answers for its predecessors all year, unless it names a period."""
+    is_merged_all_year = registration.merged_from and registration.merged_in is None
+    return covenant.year if is_merged_all_year else registration.active
+
+
+def is_before_merger(key: str, covenant: Covenant, successor: Registration) -> bool:
+    """Say whether the *key* of a report, such as `late@t1`, is not for a period from the merger of *successor* on."""
+    if successor.merged_in is None:
+        return False
+    earlier = covenant.period_ids[: covenant.period_ids.index(successor.merged_in)]
+    return bool(earlier) and key.partition("@")[2] in ("", *earlier)
 
 
 def registration_facts(covenant: Covenant, registration: Registration) -> Mapping[str, Fraction]:

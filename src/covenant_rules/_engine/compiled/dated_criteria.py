@@ -81,6 +81,17 @@ def parts_out_of_force(covenant: Covenant, period: str | None) -> frozenset[str]
     return frozenset(covenant.nodes.keys() - table_of(covenant, period).nodes.keys())
 
 
+def dated_parts(covenant: Covenant) -> frozenset[str]:
+    """Return the ids of the criteria that have dates, and of the contents that have only such."""
+    criteria = {criterion.id for criterion in covenant.criteria if criterion.valid != ALWAYS}
+    contents = {
+        content.id
+        for content in covenant.contents
+        if criteria.issuperset(criterion.id for criterion in content.criteria)
+    }
+    return frozenset(criteria | contents)
+
+
 def parts_never_in_force(covenant: Covenant, periods: Iterable[str | None]) -> frozenset[str]:
     """Return the ids of the contents and criteria that the tables of all *periods* lack."""
     by_period = [parts_out_of_force(covenant, period) for period in periods]

@@ -466,6 +466,7 @@ class Registration:
         shares: the per cent that it took over of each divided unit, by id.
         bloc: the bloc within which it is ranked, where a covenant scores several.
         post: a person's post, or the posts by the period in which each begins.
+        merged_in: the period from which the merger counts. The former units are then listed too, and end before it.
 
     >>> from covenant_rules import model
     >>> police = model.Registration("cong-an", "Công an tỉnh", targets={"1.1": {"target": 75}})
@@ -493,6 +494,7 @@ class Registration:
     post: Free | None = field(
         default=None, converter=as_given, eq=to_optional_plain, metadata=REVIEWED
     )
+    merged_in: Id | None = field(default=None, metadata=ONE_YEAR, kw_only=True)
 
     __repr__ = brief_repr
 

@@ -11,7 +11,7 @@ from __future__ import annotations
 
 from collections.abc import Callable, Mapping
 
-from covenant_rules._common.language import Text
+from covenant_rules._common.language import Text, word
 from covenant_rules._common.memo import once_per_value
 from covenant_rules._common.progress import track_progress
 from covenant_rules._common.semantics import undone
@@ -89,6 +89,8 @@ def _card(evidence: UnitEvidence) -> Scorecard:
     elif not registration.ranked:
         status = Status.EXCLUDED
         because = Text.same(registration.unranked_because or "")
+        if registration.ranked_before is not None:
+            because = word("standings.merged_away")
     elif totals.total.exact is None:
         status = Status.PENDING
     else:

@@ -30,6 +30,7 @@ from covenant_rules._engine.compiled.bloc import (
     Report,
     all_targets,
     fill,
+    is_before_merger,
     registration_facts,
     shared_covenant,
 )
@@ -276,6 +277,8 @@ class UnitEvidence:
         merged = {}
         for name in dict.fromkeys(name for figures in reports for name in figures):
             measure = self.shared_covenant.measures.get(name.partition("@")[0])
+            if is_before_merger(name, self.shared_covenant, self.registration):
+                continue
             if measure and measure.merge and all(name in figures for figures in reports):
                 values = [figures[name] for figures in reports]
                 merged[name] = merged_value(measure.merge, values, shares)

@@ -20,11 +20,12 @@ from covenant_rules._engine.formula.rationals import Pair
 from covenant_rules._engine.scoring._shortcuts.generated_code import evaluate_with_generated_code
 from covenant_rules._engine.scoring.compiled import Compiled, Totals
 from covenant_rules._engine.scoring.evaluation import Evaluation
-from covenant_rules._engine.scoring.evidence import BlocEvidence, UnitEvidence
+from covenant_rules._engine.scoring.evidence import BlocEvidence, UnitEvidence, evidence_of
 from covenant_rules._engine.scoring.gaps import missing_evidence
 from covenant_rules._engine.scoring.periods import terms_of
 from covenant_rules._engine.scoring.scorecard import Earned, Scorecard
 from covenant_rules._engine.scoring.shared_formula import compile_shared
+from covenant_rules._engine.scoring.term_blocs import bloc_of_periods
 
 
 def lazy_card(details: CardDetails, /, **fields: object) -> Scorecard:
@@ -42,12 +43,14 @@ class CardDetails:
 
     __slots__ = ("_compiled", "_evaluation", "_evidence", "_terms")
 
-    def __init__(self, evidence: UnitEvidence | tuple[BlocEvidence, str], totals: Totals) -> None:
+    def __init__(
+        self, evidence: UnitEvidence | tuple[BlocEvidence, str], totals: Totals | None
+    ) -> None:
         """Take the unit's *evidence*, or that of its bloc with the unit's id if its own is not built yet."""
         self._evidence = evidence
         self._compiled: Compiled | None = None
-        self._evaluation = totals.evaluation
-        self._terms = totals.terms
+        self._evaluation = None if totals is None else totals.evaluation
+        self._terms = () if totals is None else totals.terms
 
     @property
     def evidence(self) -> UnitEvidence:
@@ -116,7 +119,12 @@ class CardDetails:
 
     def periods(self) -> Mapping[str, Interval | None]:
         """Return the total of each period, quarter and half-year, or None for one in which the unit is not assessed."""
-        participation = self.evidence.participation
+        evidence = self.evidence
+        bloc = bloc_of_periods(evidence.bloc)
+        if bloc is not None:  # points for the whole year count in none of them
+            own = evidence_of(bloc, evidence.bloc_evidence.stage).of(evidence.registration.unit)
+            return CardDetails(own, None).periods()
+        participation = evidence.participation
         # A person whose post is unknown is assessed in no period.
         assessed = set() if participation.lacks_post else set(participation.counted_periods)
         # A shortcut may have computed these totals already.

@@ -15,7 +15,7 @@ from attrs import frozen
 
 from covenant_rules._common.memo import once_per_value
 from covenant_rules._common.semantics import undone
-from covenant_rules._engine.compiled.bloc import Registration, Report
+from covenant_rules._engine.compiled.bloc import Registration, Report, days_answered_for
 from covenant_rules._engine.compiled.covenant import Computed, Covenant, Criterion, Effect, Line
 from covenant_rules._engine.compiled.dated_criteria import parts_out_of_force
 from covenant_rules._engine.compiled.switches import Role, id_at_period
@@ -385,8 +385,7 @@ def participation_of(
     exempt = frozenset(report.not_applicable)
     if registration.posts:
         exempt |= post_exemptions(covenant, registration)
-    # A merged unit answers for its predecessors, so for the whole year.
-    active = covenant.year if registration.merged_from else registration.active
+    active = days_answered_for(covenant, registration)
     return _cached_participation(covenant, active, exempt, frozenset(report.stated))
 
 

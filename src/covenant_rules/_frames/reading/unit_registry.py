@@ -223,6 +223,7 @@ def _peers(
             member.active,  # the dates between which the unit exists
             covenant.registration_due and member.signed,  # it may have registered late
             bool(member.merged_from),
+            member.merged_in,
             tuple(member.posts.items()),
             member.unit in jurors and member.unit,  # a juror does not mark itself
             # Whether targets are missing, or below the least that a slot allows.

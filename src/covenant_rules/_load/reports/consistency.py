@@ -8,7 +8,7 @@ from fractions import Fraction
 from covenant_rules._common.diagnostics import Diagnostic, Span, diagnostic, stops_reading
 from covenant_rules._common.language import Text
 from covenant_rules._common.names import name_key
-from covenant_rules._engine.compiled.bloc import Bloc, Report
+from covenant_rules._engine.compiled.bloc import Bloc, Report, is_before_merger
 from covenant_rules._engine.compiled.covenant import Content, Covenant
 from covenant_rules._engine.compiled.roster import roster_of
 from covenant_rules._engine.compiled.switches import id_at_period
@@ -30,6 +30,7 @@ IMPOSSIBLE_POINTS = "E522"
 FAR_BEYOND_RULES = "E544"
 NO_BLOC = "E642"
 POINTS_BEYOND_RULES = "W645"
+BEFORE_MERGER = "E582"
 UNUSED_FIGURES = "W646"
 EXCUSED_MARK = "W647"
 NO_POST = "W648"
@@ -172,6 +173,19 @@ def _check_idle_periods(evidence: UnitEvidence, locate: Locate) -> Iterator[Diag
         for key in keys_of(report)
         if key.endswith(uncounted_endings) and not key.startswith(f"{NOT_APPLICABLE}:")
     ]
+    covenant = evidence.shared_covenant
+    # A merged unit that has rows of earlier periods may have existed then, and would lose its results.
+    for key in unused:
+        is_absent = not evidence.participation.in_force_by_name[key[key.index("@") :]]
+        if is_absent and is_before_merger(key, covenant, evidence.registration):
+            at = locate(report.unit, report.stage, key)
+            yield diagnostic(BEFORE_MERGER, at, unit=report.unit, measure=key)
+            return
+    # What a former unit reports from its merger on counts for its successor.
+    roster = roster_of(evidence.bloc)
+    for successor in map(roster.registrations.__getitem__, roster.successors.get(report.unit, ())):
+        if successor.merged_in is not None:
+            unused = [key for key in unused if is_before_merger(key, covenant, successor)]
     endings = {key[key.index("@") :] for key in unused}
     if report.stated and not evidence.participation.counted_periods:
         # No period counts, so points for the whole year are unused too.

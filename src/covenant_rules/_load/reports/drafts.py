@@ -96,6 +96,7 @@ class Draft:
     agreed: dict[str, str] = field(factory=dict)
     awaited: dict[str, bool] = field(factory=dict)
     overruled: dict[str, str] = field(factory=dict)
+    of_periods: Report | None = None
     # While it is frozen: the plain rows, and which of them it is.
     _rows: _Rows | None = None
     _index: int = 0
@@ -233,6 +234,7 @@ class Draft:
             bloc=self.bloc or None,
             awaited=frozenset(self.awaited),
             overruled=frozen_dict(self.overruled),
+            of_periods=self.of_periods,
         )
         if self._bundles:
             bundle_positions = [

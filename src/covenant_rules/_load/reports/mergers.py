@@ -12,7 +12,7 @@ from covenant_rules._common.diagnostics import CovenantError, Diagnostic, diagno
 from covenant_rules._common.language import word
 from covenant_rules._common.semantics import undone
 from covenant_rules._common.stages import stage_name
-from covenant_rules._engine.compiled.bloc import Bloc, Report
+from covenant_rules._engine.compiled.bloc import Bloc, Report, is_before_merger
 from covenant_rules._engine.compiled.covenant import Covenant, Line, measures_needed_by
 from covenant_rules._engine.compiled.roster import roster_of
 from covenant_rules._engine.compiled.switches import id_at_period
@@ -108,6 +108,8 @@ def check_predecessors(bloc: Bloc, locate: Locate) -> Iterator[Diagnostic]:
             yield from _check_rejections(report, successor, locate)
             successor_values = {*successor.report.values, *successor.linked}
             for key in keys_of(report):
+                if is_before_merger(key, bloc.covenant, successor.registration):
+                    continue  # it counts for the former unit itself
                 if refusal := loss_refusal(key, report, successor, bloc, locate):
                     if refusal.span not in refused_cells:
                         refused_cells.add(refusal.span)
@@ -140,6 +142,7 @@ def _check_divided_sums(predecessor: Report, bloc: Bloc, locate: Locate) -> Iter
             successor.registration.unit
             for successor in successors
             if predecessor.unit not in successor.registration.shares
+            and not is_before_merger(name, bloc.covenant, successor.registration)
             and name not in {*successor.report.values, *successor.report.invalid, *successor.linked}
         ]
         if len(takers) > 1:
@@ -155,6 +158,8 @@ def _check_rejections(
 ) -> Iterator[Diagnostic]:
     """Warn where a rejection for a *predecessor* leaves its *successor* without a figure, under `when_missing`."""
     for name in predecessor.invalid:
+        if is_before_merger(name, successor.shared_covenant, successor.registration):
+            continue
         is_missing = successor.measure_value(name) is None and name not in successor.report.invalid
         if is_missing and _is_needed(name, successor):
             yield diagnostic(

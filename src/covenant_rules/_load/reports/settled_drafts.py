@@ -11,6 +11,8 @@ from covenant_rules._common.stages import SELF, corrected_stages, stage_key
 from covenant_rules._engine.compiled.bloc import Bloc, Report
 from covenant_rules._engine.compiled.roster import roster_of
 from covenant_rules._engine.scoring.evidence import UnitEvidence, evidence_of
+from covenant_rules._engine.scoring.term_blocs import has_points_for_year, report_of_periods
+from covenant_rules._load.reports.covers import POINTS, Key
 from covenant_rules._load.reports.drafts import Draft
 from covenant_rules._load.reports.history import Entries, History, entries_of
 from covenant_rules._load.reports.mergers import check_merged_values
@@ -35,6 +37,7 @@ def settle_drafts(
     by_stage = {(draft.unit, stage_key(draft.stage)): draft for draft in drafts}
     former_reports = {report.unit: report for report in replaced} if order else {}
     settlements = []
+    of_periods: dict[Draft, Report] = {}
     for draft in with_rows:
         if draft.unit not in registrations:
             continue
@@ -49,6 +52,9 @@ def settle_drafts(
             own = (key for key, cell in draft.cells.items() if stage_key(cell.stage) == SELF)
             history = evolve(history, self_scored=frozenset(own))
         settlements.append((draft, settle(evidence, history)))
+        # Points for the year may displace other rows, which still count in periods that are decided on their own.
+        if bloc.covenant.periods and has_points_for_year(evidence.report):
+            of_periods[draft] = _settled_without_year(draft, evidence, history)
     # Drafts change only now, since a later stage is compared with the earlier ones as they were written.
     errors: dict[object, Diagnostic] = {}
     for draft, settlement in settlements:
@@ -58,7 +64,38 @@ def settle_drafts(
             )  # a later stage inherits them
         _apply(settlement, draft)
     problems.extend(errors.values())
-    return any(settlement.removed for _, settlement in settlements)
+    for draft, rows in of_periods.items():
+        if evolve(report_of_periods(draft.report()), values={}).text != rows.text:
+            draft.of_periods = rows
+    return any(settlement.removed or draft.of_periods for draft, settlement in settlements)
+
+
+def _settled_without_year(draft: Draft, evidence: UnitEvidence, history: History) -> Report:
+    """Return the special rows of *draft* as they would be settled if nobody had entered points for the whole year."""
+    rows = Draft(
+        draft.unit,
+        draft.stage,
+        draft.bloc,
+        cells=dict(draft.cells),
+        invalid=draft.invalid,
+        stated={row: points for row, points in draft.stated.items() if "@" in row},
+        waivers=dict(draft.waivers),
+        not_applicable=dict(draft.not_applicable),
+        agreed={row: who for row, who in draft.agreed.items() if "@" in row},
+        awaited=dict(draft.awaited),
+    )
+    steps = [
+        {
+            key: value
+            for key, value in step.items()
+            if "@" in key or Key.of(key).prefix not in POINTS
+        }
+        for step in history.steps
+    ]
+    report = report_of_periods(evidence.report)
+    without_year = UnitEvidence(evidence.bloc_evidence, evidence.registration, report)
+    _apply(settle(without_year, evolve(history, steps=steps)), rows)
+    return rows.report()
 
 
 def _entries(evidence: UnitEvidence) -> Entries:

@@ -27,7 +27,7 @@ from covenant_rules._load.workbook.earlier_awards import read_earlier
 from covenant_rules._load.workbook.exclusions import complete_exclusions
 from covenant_rules._load.workbook.joined_entries import check_joined_entries
 from covenant_rules._load.workbook.links import LINKS
-from covenant_rules._load.workbook.membership import groups_of, join_groups, resolve_post
+from covenant_rules._load.workbook.membership import groups_of, join_groups, period_id, resolve_post
 from covenant_rules._load.workbook.renumbering import find_renumbering
 from covenant_rules._load.workbook.retitled_rows import check_old_questions
 from covenant_rules._load.workbook.review import keeps_percents, reads_by_clause
@@ -123,6 +123,8 @@ def _complete_policy(
         join_groups(unit, policy, id_for)
         if "post" in unit:
             unit["post"] = resolve_post(unit["post"], book.values)
+        if isinstance(unit.get("merged_in"), str):
+            unit["merged_in"] = period_id(unit["merged_in"], book.values)
     # In lines such as `An Bình: flag; a reason`, only the list of awards tells an award from a class or a reason.
     distinguish_decided_awards(policy)
     book.errors += complete_exclusions(policy, book.cells)

@@ -18,13 +18,13 @@ def resolve_post(post: Any, covenant: Mapping[str, Any]) -> Any:
     """Return *post* with the ids of posts and periods; what is unknown is left for the loader to report."""
     if isinstance(post, dict):  # a line `period: post` for each period
         return {
-            _period_id(period, covenant): resolve_post(name, covenant)
+            period_id(period, covenant): resolve_post(name, covenant)
             for period, name in post.items()
         }
     return _spelt_as(post, covenant.get("posts") or ()) if isinstance(post, str) else post
 
 
-def _period_id(name: str, covenant: Mapping[str, Any]) -> str:
+def period_id(name: str, covenant: Mapping[str, Any]) -> str:
     """Return the id of the period whose title is *name*, in any language; else *name* itself."""
     for period in covenant.get("periods") or ():
         title = period.get("title") if isinstance(period, dict) else None

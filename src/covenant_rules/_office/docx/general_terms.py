@@ -31,7 +31,7 @@ from covenant_rules._engine.compiled.covenant import (
     own_measures,
     underlying_measures,
 )
-from covenant_rules._engine.compiled.dated_criteria import changes_its_table
+from covenant_rules._engine.compiled.dated_criteria import changes_its_table, table_of
 from covenant_rules._engine.compiled.printed_numbers import format_figure, format_number
 from covenant_rules._engine.compiled.switches import Role
 from covenant_rules._engine.compiled.titles import (
@@ -60,6 +60,8 @@ from covenant_rules._engine.scoring.emptied_contents import (
     standard_criteria,
 )
 from covenant_rules._engine.scoring.entered_points import has_absorbing_cap
+from covenant_rules._engine.scoring.term_blocs import has_rules_for_periods
+from covenant_rules._explain.account.period_lists import grouped_by_text
 from covenant_rules._explain.results.ties import LESS_IS_BETTER, breaker_title
 from covenant_rules._explain.rules.figure_methods import cap_texts, figure_texts
 from covenant_rules._explain.rules.figure_names import computed_figure
@@ -295,11 +297,27 @@ class _GeneralTerms:
             yield self.say("periods_dated", "; ".join(spans))
         if changes_its_table(covenant):
             yield self.say("dated_criteria")
+            yield from self._points_by_table()
+        if has_rules_for_periods(self.year.standings.bloc):
+            yield self.say("points_for_year")
         if covenant.periods and (covenant.ranking.tie_breakers or self.year.standings.bloc.awards):
             # Ties and conditions may read a node's points or the bonus, so say that these are means too.
             yield self.say("means_of_periods")
         for stage, corrected in covenant.corrects.items():
             yield self.say("corrects", stage_name(stage), stage_name(corrected))
+
+    def _points_by_table(self) -> Iterator[str]:
+        """Yield the standard points by period of each content in which they change during the year."""
+        covenant = self.covenant
+        language = self.year.language
+        for content in covenant.contents:
+            texts = {}
+            for period in covenant.period_ids:
+                own = table_of(covenant, period).nodes.get(content.id)
+                texts[period] = format_number(own.points if own else Fraction(0), language)
+            if len(set(texts.values())) > 1:
+                by_period = "; ".join(grouped_by_text(covenant, texts, language))
+                yield self.say("points_by_table", self.item(content), by_period)
 
     def gaps(self) -> Iterator[str]:
         """Yield "If a figure is missing or rejected, the points wait for it" or the like, and what a waiver does."""
@@ -596,7 +614,10 @@ class _GeneralTerms:
                 yield f"{self.year.names[registration.unit]}: {clauses}"
         if not any(registration.merged_from for registration in self.year.registrations):
             return
-        yield self.say("mergers")
+        if any(each.merged_from and not each.merged_in for each in self.year.registrations):
+            yield self.say("mergers")
+        if any(each.merged_in for each in self.year.registrations):
+            yield self.say("dated_mergers")
         # Say how figures combine, for those that state a way and can affect a result.
         titles_by_merge = defaultdict[str, list[str]](list)
         for name, measure in self.covenant.measures.items():
@@ -616,7 +637,10 @@ class _GeneralTerms:
         The day on which it registered is named only if being late can change a result.
         """
         language = self.year.language
-        if not registration.ranked:
+        titles = {period.id: period.title for period in self.covenant.periods}
+        if registration.ranked_before is not None:
+            yield self.say("ranked_before", titles[registration.ranked_before])
+        elif not registration.ranked:
             yield self.say("unranked")
         if registration.active != ALWAYS:
             yield self.say("active", span_text(registration.active, language))
@@ -632,6 +656,8 @@ class _GeneralTerms:
             formers.append(name)
         if formers:
             yield self.say("merged_from", ", ".join(formers))
+        if registration.merged_in is not None:
+            yield self.say("merged_in", titles[registration.merged_in])
         if registration.posts:
             yield self.say("post", self._posts(registration))
 

@@ -24,8 +24,8 @@ from covenant_rules._engine.compiled.printed_numbers import (
 from covenant_rules._engine.formula.interval import Interval
 from covenant_rules._engine.scoring.cards import scorecard_of
 from covenant_rules._engine.scoring.evidence import evidence_of
-from covenant_rules._engine.scoring.periods import covenant_for_period
 from covenant_rules._engine.scoring.standing import Position, Result, Standings
+from covenant_rules._engine.scoring.term_blocs import bloc_for_term
 from covenant_rules._explain.account.sums import RowKind, exact_sum
 from covenant_rules._explain.results.tables import content_table, ranking_table
 from covenant_rules._office.docx.tables import Row, table
@@ -112,7 +112,7 @@ def _month_rows(year: Year, unit: str) -> list[Row]:
 
 @once_per_value
 def _in_period(bloc: Bloc, period: str) -> Bloc:
-    return evolve(bloc, covenant=covenant_for_period(bloc.covenant, period), awards=None)
+    return bloc_for_term(bloc, period)
 
 
 def _person(year: Year, unit: str) -> dict[str, str]:
