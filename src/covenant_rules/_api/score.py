@@ -63,8 +63,8 @@ def score(  # noqa: PLR0913  (each is a decision of the caller)
         frame: evidence: any object with the Arrow PyCapsule interface (pandas, polars, pyarrow,
             duckdb), or a mapping from the names of columns to their values.
         stage: which reports, or which rows of a frame with a column `stage`, are scored.
-        period: a part of the year to score alone, such as `q1`, `t3` or `t1..t5`. Its units get no class,
-            unless you call `conclude(standings, bloc.awards)`; a condition about another period is then not met.
+        period: a part of the year to score alone, such as `q1`, `t3` or `t1..t5`. `conclude` then gives
+            the classes that the awards' `periods` state for it, and none if they state none.
         registrations: what the units of a frame signed; by default those of the bloc.
         ledger: whether a frame's result has the points of every line too.
         all_registered: whether registered units without a row are scored and ranked too, as in a folder.

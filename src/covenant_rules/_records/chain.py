@@ -43,7 +43,10 @@ def records_of(folder: Path) -> tuple[Path, ...]:
 
 
 def append_record(
-    folder: Path, record: Record, seal: Callable[[Record], Record]
+    folder: Path,
+    record: Record,
+    seal: Callable[[Record], Record],
+    follow: Callable[[Record, Record | None], Record] = continuing,
 ) -> tuple[Path, Record]:
     """Put *record* at the end of the chain in *folder*; return its file and what was written.
 
@@ -51,6 +54,7 @@ def append_record(
         folder: where the chain stands; an empty folder begins one.
         record: the decision, whatever it continues.
         seal: signs the record once it is known which one it continues, or leaves it as it is.
+        follow: makes the record continue the last one, and may refuse to.
 
     Raises:
         RecordError: the last record of the chain cannot be read, or was changed.
@@ -60,7 +64,7 @@ def append_record(
         paths = records_of(folder)
         before = read_record(paths[-1]) if paths else None
         number = _number(paths[-1]) + 1 if paths else 1
-        sealed = seal(continuing(record, before))
+        sealed = seal(follow(record, before))
         path = folder / f"{number:04}.json"
         if create_atomically(path, serialize_record(sealed)):
             return path, sealed

@@ -36,6 +36,7 @@ class Year(FewUnknownKeys, extra="forbid"):
     reports: FileText | Rows | None = None
     awards: FileText | Values | None = None
     stage: str | None = Field(None, description="Whose figures count; by default the last ones.")
+    period: str | None = Field(None, description="A month, quarter or range such as `t1..t4`; by default the year.")
 
     def read(self, by: Callable[..., Loaded]) -> Loaded:
         """Return what `check` or `load` makes of the parts."""
@@ -81,7 +82,7 @@ def check(request: HttpRequest, year: Year) -> HttpResponse:
 @api.post("/score", operation_id="score", response={200: Standings, **FAILURES})
 def score(request: HttpRequest, year: Year) -> HttpResponse:
     """Score every unit and rank them."""
-    standings = cr.score(year.read(cr.load), stage=year.stage)
+    standings = cr.score(year.read(cr.load), stage=year.stage, period=year.period)
     answer = standings.to_dict()
     if warnings := warnings_of_results(standings):
         answer["warnings"] = warnings
@@ -91,14 +92,14 @@ def score(request: HttpRequest, year: Year) -> HttpResponse:
 @api.post("/explain", operation_id="explain", response={200: Account, **FAILURES})
 def explain(request: HttpRequest, year: YearOfUnit) -> HttpResponse:
     """Account for every point of one unit."""
-    standings = cr.score(year.read(cr.load), stage=year.stage)
+    standings = cr.score(year.read(cr.load), stage=year.stage, period=year.period)
     return JsonResponse(standings[year.unit].ledger.to_dict())
 
 
 @api.post("/record", operation_id="record", response={200: Values, **FAILURES})
 def record(request: HttpRequest, year: Decision) -> HttpResponse:
     """Make the record of a decision, from which anybody can compute it again years later."""
-    made = cr.record(year.read(cr.load), stage=year.stage, at=year.at, previous=year.previous)
+    made = cr.record(year.read(cr.load), stage=year.stage, period=year.period, at=year.at, previous=year.previous)
     return HttpResponse(made, content_type="application/json")
 
 

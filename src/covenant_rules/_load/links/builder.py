@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Mapping
+from collections.abc import Container, Mapping
 
 from attrs import evolve
 
@@ -12,13 +12,17 @@ from covenant_rules._common.unit_names import UnitNames
 from covenant_rules._compiler.documents.in_memory import to_yaml_text
 from covenant_rules._compiler.documents.problems import Document, Problems
 from covenant_rules._compiler.documents.yaml_parser import MAX_UNIT_VALUES
+from covenant_rules._compiler.policy.period_rules import check_lists_apart
 from covenant_rules._compiler.structuring import structure
 from covenant_rules._engine.compiled.bloc import Bloc, Links, Registration
+from covenant_rules._engine.compiled.covenant import Covenant
 from covenant_rules._engine.compiled.links import Extract, column_key
 from covenant_rules._engine.model import links as shapes
 from covenant_rules._engine.model.values import python_values
+from covenant_rules._engine.scoring.periods import term_named
 from covenant_rules._engine.scoring.standing import Standings
 from covenant_rules._load.links.checks import check_groups, check_ratios, check_shape
+from covenant_rules._load.links.dated_match import is_dated, undated
 from covenant_rules._load.links.extraction import DECISIONS, UNKNOWN_RESULT
 from covenant_rules._load.links.history import History
 from covenant_rules._load.links.linked_values import LinkBuilder
@@ -39,6 +43,7 @@ from covenant_rules._load.links.vetoes import Vetoes
 UNKNOWN_UNIT = "E510"
 NO_UNITS = "E466"
 UNIT_IN_TWO_SOURCES = "E472"
+DATED_WITHOUT_FIGURES = "E866"
 
 
 def read_links(document: Document, problems: Problems) -> shapes.Links | None:
@@ -191,6 +196,9 @@ def with_ids_in_match_keys(
         match = {}
         for name, counterparts in written_match.items():
             unit = here.id_for(name) if counterparts else _id_of_new_or_ended(name, here, there)
+            if is_dated(unit, here.titles, there.titles):
+                title, _, periods = name.rpartition("@")
+                unit = f"{here.id_for(title)}@{periods}"
             # A second name for the same unit stays as written, and is then reported as unknown.
             is_second_name = unit != name and (unit in match or unit in written_match)
             match[name if is_second_name else unit] = counterparts
@@ -218,7 +226,8 @@ def _with_units_of_member_blocs(
     for source in shape.units:
         extract = extracts[source]
         # Left out are those that have another id here, and the idle ones, which had nothing to assess.
-        members = extract.units.keys() - renamed_units(shape.sources[source]) - {*extract.idle}
+        renamed = renamed_units(undated(shape.sources[source], registrations, extract.units))
+        members = extract.units.keys() - renamed - {*extract.idle}
         for unit in sorted(members):
             first_source = source_of_unit.setdefault(unit, source)
             if first_source != source:
@@ -241,10 +250,12 @@ def check_names(
     if extracts and not units:
         problems.add(NO_UNITS, ("sources",), key=True)
     for source, extract in extracts.items():
+        _check_dated_keys(shape, source, units, bloc.covenant, problems)
         for unit, counterparts in shape.sources[source].match.items():
             match_path = ("sources", source, "match", unit)
             has_ended = not counterparts and unit in extract.units
-            if unit not in units and not has_ended:
+            is_for_periods = is_dated(unit, units) and unit.rpartition("@")[0] in units
+            if unit not in units and not has_ended and not is_for_periods:
                 problems.add_unknown_name(
                     UNKNOWN_UNIT, match_path, key=True, unit=unit, units=units
                 )
@@ -257,3 +268,20 @@ def check_names(
         for source in link.from_:
             if column_key(link) not in extracts[source].columns:  # only in a forged record
                 problems.add(NOT_GIVEN, path, source=source)
+
+
+def _check_dated_keys(
+    shape: shapes.Links, source: str, units: Container[str], covenant: Covenant, problems: Problems
+) -> None:
+    """Report keys such as `head@t7..t12` with unknown periods, two for one period, and those that fill no figure."""
+    at = ("sources", source, "match")
+    gives_figures = any(source in link.from_ for link in shape.figures.values())
+    spans = {}
+    for key in shape.sources[source].match:
+        unit, _, periods = key.rpartition("@")
+        if is_dated(key, units) and unit in units:
+            with problems.collecting_errors((*at, key), key=True):
+                spans[key] = term_named(covenant, periods)
+            if not gives_figures:
+                problems.add(DATED_WITHOUT_FIGURES, (*at, key), key=True, source=source)
+    check_lists_apart(spans, at, problems)

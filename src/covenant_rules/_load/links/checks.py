@@ -12,9 +12,9 @@ from covenant_rules._compiler.documents.problems import PathKey, Problems
 from covenant_rules._engine.compiled.bloc import Bloc
 from covenant_rules._engine.model.conditions import Marked
 from covenant_rules._engine.model.links import Link, Links, Over, Take
-from covenant_rules._engine.model.policy import Policy, conditions_of
+from covenant_rules._engine.model.policy import Policy, conditions_of, with_terms
 from covenant_rules._engine.scoring.evidence import evidence_of
-from covenant_rules._load.links.extraction import DECISIONS
+from covenant_rules._load.links.extraction import DECISIONS, periods_covered
 from covenant_rules._load.links.structuring import EACH_PERIOD, links_of, named_sources, own_links
 from covenant_rules._load.reports.computed_values import check_computed_values
 
@@ -23,6 +23,7 @@ MISFITTING_KEY = "E460"
 NO_AWARDS = "E467"
 NOT_FROM_THIS_YEAR = "E480"
 LINKED_TWICE = "E220"
+WAITS_FOR_THE_YEAR = "E867"
 UNUSED_SOURCE = "W451"
 UNUSED_GROUP = "W496"
 
@@ -122,13 +123,32 @@ def check_ratios(bloc: Bloc, problems: Problems) -> None:
             problems.diagnostics.append(evolve(problem, span=span))
 
 
+def check_waiting_terms(bloc: Bloc, own: Links, problems: Problems) -> None:
+    """Refuse each link of the year to itself by which a period with classes would wait for later results."""
+    covenant = bloc.covenant
+    terms = bloc.awards.terms if bloc.awards else ()
+    for name, link in own.figures.items():
+        filled = name.partition("@")[2]
+        first = min(
+            (term for term in terms if not filled or filled in term.periods),
+            key=lambda term: covenant.period_ids.index(term.periods[-1]),
+            default=None,
+        )
+        if first is None or link.period == EACH_PERIOD:
+            continue
+        # The year's classes and awards come after all its periods, even after the last.
+        taken = covenant.period_ids.index(periods_covered(link, covenant, link.from_[0])[-1])
+        if link.take in DECISIONS or taken > covenant.period_ids.index(first.periods[-1]):
+            problems.add(WAITS_FOR_THE_YEAR, ("figures", name), key=True, period=first.title)
+
+
 def check_groups(bloc: Bloc, problems: Problems) -> None:
     """Report linked groups that no award or class looks at."""
     policy = bloc.awards
     for name in bloc.links.groups:
         if policy is None:
             problems.add(NO_AWARDS, ("groups", name), key=True, group=name)
-        elif not _uses_group(policy, name):
+        elif not any(_uses_group(rules, name) for rules in with_terms(policy)):
             problems.add(UNUSED_GROUP, ("groups", name), key=True, group=name)
 
 

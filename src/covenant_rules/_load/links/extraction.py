@@ -45,6 +45,7 @@ NO_SCALE = "E456"
 WRONG_RECIPIENTS = "E457"
 SCALE_OF_ALL_POSTS = "E306"
 READS_SUM_OF_POSTS = "E614"
+PERIOD_AS_EARLIER_YEAR = "E868"
 
 DECISIONS = (Take.CLASS, Take.AWARD)
 
@@ -88,6 +89,8 @@ def extract_results(standings: Standings, shape: Links, name: str, problems: Pro
     award_titles: dict[str, Text] = {}
     people_titles: dict[str, Text] = {}
     if conclusions is not None and year is not None and name in shape.earlier:
+        if conclusions.policy.periods:  # January's class is not last year's
+            problems.add(PERIOD_AS_EARLIER_YEAR, ("earlier",), source=name, title=covenant.title)
         history = tuple(_history(conclusions, year))
         # Before this fix, links paired by id and needed no titles.
         if not undone("linked-by-title"):
@@ -154,7 +157,7 @@ def extract_columns(
                 key = column_key(period_link)
                 is_combined = key in combined_keys
                 column = _score_column(standings, period_link, name, is_combined=is_combined)
-                covered = _periods_covered(period_link, standings.covenant, name)
+                covered = periods_covered(period_link, standings.covenant, name)
                 columns[key] = without_gaps_of_unclassified(column, standings, covered)
             if link.period == EACH_PERIOD:
                 # One more column has only a title for all periods, so that accounts name it once.
@@ -194,7 +197,7 @@ def _periods_taken(link: Link, covenant: Covenant) -> list[str | None]:
     return list(terms_of(covenant))  # totals exist for spans of periods too, such as quarters
 
 
-def _periods_covered(link: Link, covenant: Covenant, source: str) -> Sequence[str | None]:
+def periods_covered(link: Link, covenant: Covenant, source: str) -> Sequence[str | None]:
     """Return the periods that make up the one result which *link* takes, such as the months of a quarter."""
     if link.take is Take.FIGURE:
         period = _figure_key(link, covenant, source).partition("@")[2]

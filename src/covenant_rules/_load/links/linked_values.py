@@ -14,12 +14,13 @@ from typing import NamedTuple
 
 from attrs import evolve, frozen
 
-from covenant_rules._common.diagnostics import NumberError
+from covenant_rules._common.diagnostics import Diagnostic, NumberError
 from covenant_rules._common.language import Text, word
 from covenant_rules._common.semantics import undone
 from covenant_rules._common.stages import corrected_stages, stage_key
 from covenant_rules._compiler.documents.problems import PathKey, Problems
 from covenant_rules._engine.compiled.bloc import Bloc, Registration
+from covenant_rules._engine.compiled.covenant import Covenant
 from covenant_rules._engine.compiled.links import (
     Extract,
     Figures,
@@ -34,6 +35,7 @@ from covenant_rules._engine.formula.quantity import UNITS_IN_WORDS, Measure, Uni
 from covenant_rules._engine.model import links as shapes
 from covenant_rules._engine.model.links import Link
 from covenant_rules._load.links.checks import MISFITTING_KEY
+from covenant_rules._load.links.dated_match import links_by_period
 from covenant_rules._load.links.extraction import unit_of_measure
 from covenant_rules._load.links.meaning import conversion_factor, factor_into_dong
 from covenant_rules._load.links.structuring import EACH_PERIOD, THIS_YEAR
@@ -82,6 +84,16 @@ class LinkBuilder:
         return {registration.unit: registration for registration in self.bloc.registrations}
 
     @cached_property
+    def year(self) -> Covenant:
+        """The covenant with all its periods counting, since a dated key may name those that this bloc leaves out."""
+        covenant = self.bloc.covenant
+        if all(period.weight for period in covenant.periods):
+            return covenant
+        return evolve(
+            covenant, periods=tuple(evolve(period, weight=1) for period in covenant.periods)
+        )
+
+    @cached_property
     def successions(self) -> Mapping[str, Succession]:
         """Who is who in each source."""
         return successions(self.bloc.registrations, self.shape, self.extracts)
@@ -101,15 +113,36 @@ class LinkBuilder:
             for source, table in self.counterparts.items()
         }
 
+    @cached_property
+    def by_period(self) -> Sequence[tuple[LinkBuilder, Sequence[str | None]]]:
+        """A builder for each part of the year in which `match` has other lists, with the periods of that part."""
+        return [
+            (evolve(self, shape=shape), periods)
+            for shape, periods in links_by_period(self.shape, self.year, self.units)
+        ]
+
     def figures(self) -> Figures:
         """Return the linked figures, by unit and then by measure and period, such as `revenue@h1`."""
+        figures = defaultdict[str, dict[str, LinkedValue]](dict)
+        reported: list[Diagnostic] = []
+        for builder, periods in self.by_period:
+            problems = Problems(self.problems.places, [])
+            for unit, key, figure in evolve(builder, problems=problems)._figures_in(periods):  # noqa: SLF001
+                figures[unit][key] = figure
+            # The parts of the year mostly share their mistakes.
+            new = [problem for problem in problems.diagnostics if problem not in reported]
+            self.problems.diagnostics.extend(new)
+            reported += new
+        return figures
+
+    def _figures_in(self, part: Container[str | None]) -> Iterator[tuple[str, str, LinkedValue]]:
+        """Yield each unit with the key and the value of each figure that it takes in the periods of *part*."""
         covenant = self.bloc.covenant
         # A link to `revenue` fills all periods, and one to `revenue@h1` only that one.
         periods_of = dict.fromkeys(covenant.measures, tuple(covenant.period_ids))
         for name, period in product(covenant.measures, covenant.period_ids):
             periods_of[id_at_period(name, period)] = (period,)
 
-        figures = defaultdict[str, dict[str, LinkedValue]](dict)
         for name, link in self.shape.figures.items():
             path = ("figures", name)
             if name not in periods_of:
@@ -119,10 +152,11 @@ class LinkBuilder:
                 continue
             measure_id = name.partition("@")[0]
             measure = covenant.measures[measure_id]
-            periods = periods_of[name]
+            periods = [period for period in periods_of[name] if period in part]
+            if not periods:
+                continue
             for unit, period, figure in self._figures_of_link(link, measure, periods, path):
-                figures[unit][id_at_period(measure_id, period)] = figure
-        return figures
+                yield unit, id_at_period(measure_id, period), figure
 
     def _figures_of_link(
         self, link: Link, measure: Measure, periods: Sequence[str | None], path: PathKey

@@ -39,6 +39,7 @@ from covenant_rules._load.links.builder import (
     with_ids_in_match_keys,
     with_ids_in_match_values,
 )
+from covenant_rules._load.links.checks import check_waiting_terms
 from covenant_rules._load.links.extraction import empty_policy, extract_columns, idle_units
 from covenant_rules._load.links.linked_values import LinkBuilder
 from covenant_rules._load.links.structuring import EACH_PERIOD, own_links
@@ -81,6 +82,7 @@ def apply_own_links(bloc: Bloc, shape: shapes.Links, problems: Problems) -> Bloc
     shape = with_ids_in_match_keys(with_ids_in_match_values(shape, extracts), bloc, extracts)
     if not has_errors(problems):
         check_names(bloc, shape, extracts, problems)
+        check_waiting_terms(bloc, shape, problems)
     if has_errors(problems):
         return bloc
     return _with_awaited_figures(bloc, shape, extracts, problems)
@@ -93,7 +95,7 @@ def _with_awaited_figures(
     # Run the links on results that are all unknown, to learn which unit will take which figure from whom.
     open_extracts = {name: _with_open_results(extract) for name, extract in extracts.items()}
     builder = LinkBuilder(bloc, shape, open_extracts, problems)
-    givers = _givers(builder.counterparts, problems)
+    givers = _givers(builder, problems)
     leaders = {unit for unit, staff in _staff_lists(builder) if staff}
     figures = {unit: dict(values) for unit, values in bloc.links.figures.items()}
     awaited = {}
@@ -111,9 +113,10 @@ def _with_awaited_figures(
 
 
 def _staff_lists(builder: LinkBuilder) -> Iterator[tuple[str, Sequence[str]]]:
-    """Yield each unit with those whose results it takes, once for each source that lists it."""
-    for staff_by_unit in builder.counterparts.values():
-        yield from staff_by_unit.items()
+    """Yield each unit with those whose results it takes, once for each list that it has."""
+    for part, _ in builder.by_period:
+        for staff_by_unit in part.counterparts.values():
+            yield from staff_by_unit.items()
 
 
 def _range_of(bloc: Bloc, key: str) -> Interval:
@@ -128,23 +131,30 @@ def _with_open_results(extract: Extract) -> Extract:
     return evolve(extract, columns=columns)
 
 
-def _givers(
-    counterparts: Mapping[str, Mapping[str, Collection[str]]], problems: Problems
-) -> frozenset[str]:
-    """Return the units whose results others take, and report a cycle in which a unit depends on itself.
-
-    *counterparts* has, by source and then by unit, the units whose results that one takes.
-    """
-    givers: set[str] = set()
-    for source, matches in counterparts.items():
-        givers.update(*matches.values())
-        try:
-            TopologicalSorter(matches).prepare()
-        except CycleError as error:
-            cycle = error.args[1][::-1]  # reversed, so that each unit stands before its giver
+def _givers(builder: LinkBuilder, problems: Problems) -> frozenset[str]:
+    """Return the units whose results others take, and report a cycle in which a unit depends on itself."""
+    # Two may lead each other in turn, unless a link takes a result that reaches beyond each period.
+    is_by_period = all(link.period == EACH_PERIOD for link in builder.shape.figures.values())
+    for source in builder.counterparts:
+        tables = [part.counterparts[source] for part, _ in builder.by_period]
+        together = [[table] for table in tables] if is_by_period else [tables]
+        if cycle := next(filter(None, map(_cycle_in, together)), None):
             path = ("sources", source, "match", cycle[0])
             problems.add(CYCLE_OF_UNITS, path, cycle=" → ".join(cycle))
-    return frozenset(givers)
+    return frozenset(giver for _, staff in _staff_lists(builder) for giver in staff)
+
+
+def _cycle_in(tables: Sequence[Mapping[str, Collection[str]]]) -> list[str]:
+    """Return a cycle in these lists of staff, each unit before its giver; none if there is none."""
+    order = TopologicalSorter[str]()
+    for table in tables:
+        for unit, staff in table.items():
+            order.add(unit, *staff)
+    try:
+        order.prepare()
+    except CycleError as error:
+        return list(reversed(error.args[1]))
+    return []
 
 
 @once_per_value
@@ -232,8 +242,9 @@ class _Rounds(NamedTuple):
         standings = _standings(bloc, self.stage, cards)
         conclusions = None
         if takes_own_decisions(shape):
-            # A bloc that was cut to one period has lost its awards, so those of the whole year are used.
-            conclusions = apply_policy(standings, bloc.awards or self.own.policy)
+            # A bloc that was cut to one period has lost the year's rules, so those kept here are used.
+            is_of_year = bloc.awards is not None and not bloc.awards.periods
+            conclusions = apply_policy(standings, bloc.awards if is_of_year else self.own.policy)
         extracts = _extracts(standings, shape, problems, conclusions)
         if has_errors(problems):
             return {}

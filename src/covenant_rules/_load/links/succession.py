@@ -18,6 +18,7 @@ from covenant_rules._compiler.documents.problems import PathKey, Problems
 from covenant_rules._engine.compiled.bloc import Registration
 from covenant_rules._engine.compiled.links import Extract
 from covenant_rules._engine.model.links import Links, Source
+from covenant_rules._load.links.dated_match import undated
 from covenant_rules._load.links.structuring import ALL_UNITS, THIS_YEAR
 
 OTHER_ID = "W484"
@@ -222,6 +223,7 @@ def succession(
     The units *found_elsewhere*, in another source, are not paired with a namesake in this one.
     """
     here = {registration.unit: registration.title for registration in registrations}
+    source = undated(source, here, there)
     is_this_year = source.path in THIS_YEAR
     # By merged unit here, and by each name in its `merged_from`, that unit's id there.
     absorbed = _find_absorbed(registrations, {} if is_this_year else there)

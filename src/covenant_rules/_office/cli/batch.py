@@ -36,7 +36,7 @@ def batch_command(  # noqa: PLR0913  (the options of the command)
     strict: bool = False,
     bad: Path | None = None,
     stage: str | None = None,
-    period: str | None = None,
+    period: options.Period = None,
     registrations: Registrations = None,
     all_registered: bool = False,
     progress: Annotated[bool | None, Parameter(negative="--no-progress")] = None,
@@ -64,8 +64,6 @@ def batch_command(  # noqa: PLR0913  (the options of the command)
         The file for invalid rows; by default beside the scores, ending in .bad.csv.
     stage
         The stage to score, where the evidence has a column for it.
-    period
-        A part of the year to score alone: a period, q1 to q4, h1, h2, or FIRST..LAST.
     all_registered
         Also score and rank registered units that have no row, as score does.
     progress

@@ -30,7 +30,7 @@ from covenant_rules._load.year_files import Files
 from covenant_rules._office.backups import write_document
 from covenant_rules._office.cli.blocs import known_unit, opened
 from covenant_rules._office.cli.codes import NO_AWARDS, UNSUPPORTED_FILE_TYPE
-from covenant_rules._office.cli.options import Folder, Lang, Reports, Stage
+from covenant_rules._office.cli.options import Folder, Lang, Period, Reports, Stage
 from covenant_rules._office.cli.screen import (
     CLEAN,
     backing_up,
@@ -60,6 +60,7 @@ def explain_command(  # noqa: PLR0913  (one argument is one option of the comman
     *,
     criterion: str | None = None,
     stage: Stage = None,
+    period: Period = None,
     reports: Reports = None,
     arithmetic: bool = False,
     notes: bool = False,
@@ -109,8 +110,9 @@ def explain_command(  # noqa: PLR0913  (one argument is one option of the comman
     # Only the plain account can show the notes on figures; a page or a Word file cannot.
     if notes and (is_page or out is not None):
         raise ReportError(diagnostic(NOTES_DO_NOT_APPLY))
-    with opened(Files.of(path, reports=reports), language=language, with_advice=is_page) as bloc:
-        standings = score(bloc, stage=stage)
+    with opened(Files.of(path, reports=reports), language=language, with_advice=is_page) as year:
+        standings = score(year, stage=stage, period=period)
+    bloc = standings.bloc
     unit = known_unit(unit, {result.card.unit: result.card.title for result in standings})
     if criterion is not None:
         require_node(bloc.covenant, criterion)

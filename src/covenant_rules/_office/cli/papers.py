@@ -62,7 +62,7 @@ def papers_command(  # noqa: PLR0913  (each is an option of the command)
     out: Path,
     only: str = "",
     stage: Stage = None,
-    period: str | None = None,
+    period: options.Period = None,
     reports: Reports = None,
     previous: Annotated[tuple[Path, ...], Parameter(negative="", show_default=False)] = (),
     office: Path | None = None,
@@ -82,8 +82,6 @@ def papers_command(  # noqa: PLR0913  (each is an option of the command)
         The folder to write into.
     only
         Only the papers whose names begin like this, such as bien-ban or mau-02.
-    period
-        A part of the year to score alone: a period, q1 to q4, h1, h2, or FIRST..LAST.
     previous
         The folder of the year before, to compare with; repeat it for each bloc.
     office

@@ -75,7 +75,7 @@ def score_command(  # noqa: PLR0913  (each is an option of the command)
     path: Path,
     *,
     stage: options.Stage = None,
-    period: str | None = None,
+    period: options.Period = None,
     reports: options.Reports = None,
     registrations: options.Registrations = None,
     format: str = "table",  # noqa: A002
@@ -93,8 +93,6 @@ def score_command(  # noqa: PLR0913  (each is an option of the command)
     path
         The folder of the bloc-year, or its covenant.yaml. A folder of folders gives one table of all, as
         .xlsx, .csv or .json.
-    period
-        A part of the year to score alone: a period, q1 to q4, h1, h2, or FIRST..LAST.
     format
         table for people, json or csv for programs, or what an installed package adds.
     out
