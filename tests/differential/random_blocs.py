@@ -35,6 +35,14 @@ def words_in(value):
     return {value} if isinstance(value, str) else set()
 
 
+def lists_of_criteria(parent):
+    """Yield the list of criteria of a content, and that of each heading in it."""
+    yield parent["criteria"]
+    for criterion in parent["criteria"]:
+        if "criteria" in criterion:
+            yield from lists_of_criteria(criterion)
+
+
 def add_parts_of_no_points(covenant, dice):
     """Give some means a bonus or penalty of its own, with or without a weight.
 
@@ -73,19 +81,26 @@ def may_be_refused_as_best_of(content, sheet):
 
 
 class Writer:
-    """Draws `covenant` and `registrations`."""
+    """Draws `covenant` and `registrations`. A negative seed gives a year whose table and units change in July."""
 
     def __init__(self, seed):
         self.dice = Dice(seed)
+        self.is_changing = seed < 0
+        if self.is_changing:
+            self.dice.features.add("periods")
         self.sources = Sources(self.dice)
         self.lines = Lines(self.sources)
         self.criteria = []
         self.covenant = self.draw_covenant()
         add_parts_of_no_points(self.covenant, Dice(f"{seed}: parts of no points"))
+        if self.is_changing:
+            self.change_table()
         self.covenant |= self.declared(self.covenant, {})
         self.sources.in_slot = True
         size = self.dice.randint(2, 4) + self.dice.uses("blocs")
         units = [self.registration(n) for n in range(1, size + 1)]
+        if self.is_changing and self.dice.chance(0.5):
+            self.merge_in_july(units)
         measures = self.declared(units, self.covenant.get("measures", {}))
         self.registrations = {"covenant": "random", **measures, "units": units}
         for unit in units:
@@ -265,6 +280,45 @@ class Writer:
             clerk, leader = dice.sample(exemptible, 2)
             covenant["posts"] = {"clerk": [clerk], "leader": [leader]}
         return covenant
+
+    def change_table(self):
+        """Let one criterion end in June, and another of its points follow, perhaps in another content."""
+        dice, covenant = self.dice, self.covenant
+        covenant["periods"] = [period | {"valid": HALVES[period["id"]]} for period in covenant["periods"]]
+        if dice.chance(0.5):
+            covenant["rounding"]["at"] = "period"
+        named = words_in([covenant["ranking"], covenant.get("posts", {})])
+        places = [
+            (content, siblings, criterion)
+            for content in covenant["contents"]
+            for siblings in lists_of_criteria(content)
+            for criterion in siblings
+            if criterion["points"] and "criteria" not in criterion and criterion["id"] not in named
+        ]
+        if not places:
+            return
+        content, siblings, old = dice.choice(places)
+        exemptions = ["full", "zero", "drop"] + ["rescale"] * 2 * (content["combine"] == "sum")
+        sums = [each for each in covenant["contents"] if each["combine"] == covenant["combine"] == "sum"]
+        if content in sums and siblings is content["criteria"] and content["id"] not in named and dice.chance(0.5):
+            other = dice.choice(sums)
+            if other is not content:
+                other["points"] += old["points"]
+                content, siblings = other, other["criteria"]
+        new = self.criterion(f"{content['id']}.6", old["points"], content["combine"], exemptions)
+        siblings.append(new | {"valid": {"from": HALVES["h2"]["from"]}})
+        old["valid"] = {"to": HALVES["h1"]["to"]}
+        # A copy stands after its original.
+        if "like" in new and siblings is not content["criteria"]:
+            del siblings[-1], old["valid"], self.criteria[-1]
+
+    def merge_in_july(self, units):
+        """Let the last unit take over the first from July on."""
+        former, successor = units[0], units[-1]
+        for unit in former, successor:
+            unit.pop("merged_from", None)
+            unit.pop("shares", None)
+        successor |= {"merged_from": [former["unit"]], "merged_in": "h2", "active": {"from": "2026-01-01"}}
 
     def replace_refused_best_of(self):
         """Take the mean where `best_of` may be refused. Both have the same criteria, so nothing is drawn again."""

@@ -51,7 +51,12 @@ class Reporter:
         """Yield the figures of a unit or its predecessors and their rejections, each as unit, measure and value."""
         dice, own = self.dice, unit["unit"]
         for name in self.asked:
-            is_merged = "merged_from" in unit and "merge" in self.measures.get(name, {}) and dice.chance(0.85)
+            is_merged = (
+                "merged_from" in unit
+                and "merged_in" not in unit
+                and "merge" in self.measures.get(name, {})
+                and dice.chance(0.85)
+            )
             reporters = unit["merged_from"] if is_merged else [own]
             for suffix in self.suffixes:
                 for reporter in reporters:
@@ -113,6 +118,9 @@ class Reporter:
             late |= {(own, name + suffix): str(self.value(name)) for name in self.asked for suffix in self.suffixes}
             if "tasks" in self.covenant:
                 tasks += self.tasks(own, stage)
+        for unit in self.units:
+            if "merged_in" in unit:  # its former unit has no rows after June
+                cells = [cell for cell in cells if cell[0] not in unit["merged_from"] or not cell[1].endswith("@h2")]
         rows = [
             {"unit": unit, "stage": stage, "measure": name, "value": str(value), "note": "why" if ":" in name else ""}
             for unit, name, value in cells
@@ -197,6 +205,7 @@ def _without_colliding_points(rows, unit, sheet, content, node):
         rivals |= {(kind, part["id"]) for part in criteria for kind in ("points", "agreed")}
     of_posts = {name for names in sheet.get("posts", {}).values() for name in names}
     is_dated = any("not_applicable" in part and "valid" in str(part["lines"]) for part in criteria)
+    is_dated |= any("valid" in part for part in criteria)
     if rivals.isdisjoint(decided) and of_posts.isdisjoint({content["id"], node["id"]}) and not is_dated:
         return rows
     points = {("points", node["id"]), ("agreed", node["id"])}

@@ -114,7 +114,7 @@ def copy_of(original, criterion):
     """Return a criterion with `like` as if it were written in full."""
     line_count = len(original.get("lines", []))
     line_ids = {f"{original['id']}/{n}": f"{criterion['id']}/{n}" for n in range(1, line_count + 1)}
-    copied = renamed(original, criterion.get("from", {}) | line_ids)
+    copied = renamed(without(original, ("valid",)), criterion.get("from", {}) | line_ids)
     return copied | without(criterion, ("like", "from"))
 
 

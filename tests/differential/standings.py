@@ -27,9 +27,9 @@ def over_periods(cards):
 class Unit:
     """A unit's year, from its figures in each period. If it is `pending`, its numbers rest on late figures."""
 
-    def __init__(self, periods):
+    def __init__(self, sheet, periods):
         self.periods = periods
-        self.sheet, self.registration = periods[0].report.sheet, periods[0].report.registration
+        self.sheet, self.registration = sheet, periods[0].report.registration
         self.name = self.registration["unit"]
         assessed = [figures for figures in periods if figures.report.is_assessed]
         self.cards = [Scorecard(figures, assessed) for figures in assessed]
@@ -49,6 +49,7 @@ class Unit:
         contents = self.sheet["contents"]
         if name:
             return next(Fraction(node["points"]) for node in contents + criteria_of(self.sheet) if node["id"] == name)
+        contents = self.periods[0].report.sheet["contents"]  # each period's table has the same total
         parts = [(Fraction(one["points"]), weight(one)) for one in contents if Fraction(one["points"])]
         return combined(self.sheet.get("combine", "sum"), parts)
 

@@ -101,6 +101,9 @@ def _foreseen_errors(units, reports):
         for figures in unit.periods:
             codes.update(code for line, _ in figures.report.lines for code in figures.errors(line))
             codes.update(figures.contradictions())
+            # A named figure keeps its limits all year, also where only a criterion of another period reads it.
+            if "all_tables" in figures.report.sheet:
+                codes.update(("E650", "E651"))
     return codes
 
 

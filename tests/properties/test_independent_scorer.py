@@ -12,7 +12,7 @@ import covenant_rules as cr
 pytestmark = pytest.mark.slow
 
 
-@pytest.mark.parametrize("first_seed", [0, 30])
+@pytest.mark.parametrize("first_seed", [0, 30, -30])
 def test_an_independent_reading_of_the_page_agrees(first_seed):
     counts, apart = compare(range(first_seed, first_seed + 30))
     assert apart == []

@@ -23,7 +23,7 @@ from covenant_rules._compiler.covenant.like import copy_criterion
 from covenant_rules._compiler.covenant.lines import compile_lines
 from covenant_rules._compiler.covenant.measures import compile_source
 from covenant_rules._compiler.covenant.nesting import check_headings, scored_criteria, walk_criteria
-from covenant_rules._compiler.covenant.posts import check_posts
+from covenant_rules._compiler.covenant.posts import check_points_for_other_posts, check_posts
 from covenant_rules._compiler.covenant.ready import (
     bonus_shares,
     compile_indicator,
@@ -146,6 +146,8 @@ def build_covenant(shape: shapes.Covenant, scope: LineScope) -> Covenant | None:
         parts=tuple(part_whole_pairs(scope)),
     )
     check_posts(covenant, problems)
+    if not changes_its_table(covenant):
+        check_points_for_other_posts(covenant, problems)
     # A stage may correct another, but that chain must not lead back to itself.
     for stage in covenant.corrects:
         if stage_key(stage) in corrected_stages(stage, covenant.corrects):
@@ -155,6 +157,7 @@ def build_covenant(shape: shapes.Covenant, scope: LineScope) -> Covenant | None:
         check_best_parts(covenant, problems)
         if changes_its_table(covenant):
             covenant = with_tables(covenant, partial(with_full_means, problems=problems))
+            check_points_for_other_posts(covenant, problems)
             check_equal_totals(covenant, problems)
             check_tie_breakers(covenant, problems)
             return covenant

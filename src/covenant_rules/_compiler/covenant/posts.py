@@ -4,9 +4,11 @@ from __future__ import annotations
 
 from collections.abc import Container
 from fractions import Fraction
+from itertools import product
 
 from covenant_rules._compiler.documents.problems import PathKey, Problems
 from covenant_rules._engine.compiled.covenant import Content, Covenant, Criterion
+from covenant_rules._engine.compiled.dated_criteria import changes_its_table, scored_tables
 from covenant_rules._engine.model.terms import Combine, NotApplicable
 from covenant_rules._engine.model.values import Plain, Scalar
 
@@ -19,32 +21,32 @@ _ADDING = (NotApplicable.FULL, NotApplicable.RESCALE, NotApplicable.RESCALE_SHEE
 
 
 def check_posts(covenant: Covenant, problems: Problems) -> None:
-    """Report criteria of a post that do not exist, or that would give other posts more than the standard."""
+    """Report criteria of a post that do not exist."""
     nodes = covenant.nodes
     for post, names in covenant.posts.items():
         for number, name in enumerate(names):
             path = ("posts", post, number)
             if name not in nodes:
                 problems.add_unknown_name(UNKNOWN_NODE, path, node=name, nodes=nodes)
-    _check_points_for_other_posts(covenant, problems)
 
 
-def _check_points_for_other_posts(covenant: Covenant, problems: Problems) -> None:
+def check_points_for_other_posts(covenant: Covenant, problems: Problems) -> None:
     """Refuse full points or rescaling for another post's part, where a post's own parts fill the standard already.
 
     A clerk would get 170 of 100. A ward without forest, whose own criteria leave that room, may have the full points.
     """
     reported = set()
-    for post, own in covenant.posts.items():
+    tables = scored_tables(covenant) if changes_its_table(covenant) else [covenant]
+    for table, (post, own) in product(tables, covenant.posts.items()):
         of_others = set[str]().union(*covenant.posts.values()) - set(own)
         own_points = {
             content.id: _own_points(content, of_others)
-            for content in covenant.contents
+            for content in table.contents
             if content.id not in of_others
         }
         has_scale = covenant.scale is not None and covenant.combine is Combine.SUM
         fills_scale = has_scale and sum(own_points.values()) >= (covenant.scale or 0)
-        for content in covenant.contents:
+        for content in table.contents:
             parts: list[Content | Criterion] = [content] if fills_scale else []
             is_filled = fills_scale or own_points.get(content.id) == content.points
             if is_filled and content.combine is Combine.SUM and content.id not in of_others:

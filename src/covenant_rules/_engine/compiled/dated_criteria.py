@@ -16,7 +16,7 @@ from typing import Protocol, TypeVar
 from attrs import evolve
 
 from covenant_rules._common.memo import once_per_value
-from covenant_rules._engine.compiled.covenant import Content, Covenant, averaging_of
+from covenant_rules._engine.compiled.covenant import Content, Covenant, Criterion, averaging_of
 from covenant_rules._engine.compiled.posts import share_in_total, sum_of_criteria, surplus_of
 from covenant_rules._engine.model.terms import ALWAYS, Combine, Dates
 
@@ -48,7 +48,7 @@ def changes_its_table(covenant: Covenant) -> bool:
 
 def table_of(covenant: Covenant, period: str | None) -> Covenant:
     """Return the covenant as it stands in *period*. If any criterion has dates, that is one without periods."""
-    return _table_of(covenant, period) if changes_its_table(covenant) else covenant
+    return _table_of(covenant, period) if period and changes_its_table(covenant) else covenant
 
 
 @once_per_value
@@ -79,6 +79,13 @@ def _table_of(covenant: Covenant, period: str | None) -> Covenant:
 def parts_out_of_force(covenant: Covenant, period: str | None) -> frozenset[str]:
     """Return the ids of the contents and criteria that the table of *period* lacks."""
     return frozenset(covenant.nodes.keys() - table_of(covenant, period).nodes.keys())
+
+
+def periods_in_force(criterion: Criterion, covenant: Covenant) -> tuple[str | None, ...]:
+    """Return the ids of the periods whose tables have *criterion*; a single None where the year is scored as one."""
+    if criterion.valid == ALWAYS:
+        return covenant.period_ids
+    return tuple(period.id for period in covenant.periods if period.valid.meets(criterion.valid))
 
 
 def dated_parts(covenant: Covenant) -> frozenset[str]:

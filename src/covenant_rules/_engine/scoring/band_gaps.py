@@ -22,6 +22,7 @@ from covenant_rules._common.language import exact_text, word
 from covenant_rules._common.memo import once_per_value
 from covenant_rules._engine.compiled.bloc import Bloc, shared_covenant
 from covenant_rules._engine.compiled.covenant import Covenant, Effect, Line, Source
+from covenant_rules._engine.compiled.dated_criteria import periods_in_force
 from covenant_rules._engine.compiled.switches import Role, formula_in_period, split_variable_name
 from covenant_rules._engine.formula.decimals import decimals_of
 from covenant_rules._engine.formula.table import EVERYTHING, Band, Row, Table
@@ -135,14 +136,18 @@ def unproved_lookups(covenant: Covenant) -> Sequence[Lookup]:
     lookups: list[Lookup] = []
     for figure in covenant.computed.values():
         if figure.application is not None:
-            lookups += _lookups_in(figure.application, None, covenant)
+            lookups += _lookups_in(figure.application, None, covenant, covenant.period_ids)
     for criterion in covenant.criteria:
         for line in criterion.lines:
-            lookups += _lookups_in(line, criterion.id, covenant)
+            lookups += _lookups_in(
+                line, criterion.id, covenant, periods_in_force(criterion, covenant)
+            )
     return lookups
 
 
-def _lookups_in(line: Line, criterion: str | None, covenant: Covenant) -> Iterator[Lookup]:
+def _lookups_in(
+    line: Line, criterion: str | None, covenant: Covenant, periods: Sequence[str | None]
+) -> Iterator[Lookup]:
     for table in line.bound.values():
         if not isinstance(table, Table):
             continue
@@ -158,7 +163,7 @@ def _lookups_in(line: Line, criterion: str | None, covenant: Covenant) -> Iterat
             continue
         for node in arrange([line.formula]):
             if isinstance(node, Apply) and node.data == table:
-                for period in covenant.period_ids:
+                for period in periods:
                     figures = Formulas(formula_in_period(figure, period) for figure in node.args)
                     yield Lookup(line.id, criterion, covering, figures, period, has_otherwise)
 

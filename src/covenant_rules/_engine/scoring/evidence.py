@@ -60,6 +60,7 @@ from covenant_rules._engine.scoring.entered_points import Amounts
 from covenant_rules._engine.scoring.participation import (
     criteria_under,
     has_row_for,
+    is_read_in,
     participation_of,
 )
 
@@ -350,9 +351,9 @@ class UnitEvidence:
         is_of_uncounted_period = measure.endswith(self.uncounted_period_suffixes)
         if is_of_uncounted_period or not self.participation.counted_periods:
             return False
+        if not is_read_in(period or None, name, self.shared_covenant):
+            return True  # no line uses the measure, so no exemption bears on it
         applying_lines = self.participation.lines_using(name, period or None)
-        if applying_lines is None:  # no line ever uses the measure, so no exemption bears on it
-            return True
         if not applying_lines:  # some lines use the measure, but none applies to this unit
             return False
         rejected = self.report.invalid.keys() & underlying_measures(measure, self.shared_covenant)

@@ -17,7 +17,7 @@ from covenant_rules._common.memo import once_per_value
 from covenant_rules._common.semantics import undone
 from covenant_rules._engine.compiled.bloc import Registration, Report, days_answered_for
 from covenant_rules._engine.compiled.covenant import Computed, Covenant, Criterion, Effect, Line
-from covenant_rules._engine.compiled.dated_criteria import parts_out_of_force
+from covenant_rules._engine.compiled.dated_criteria import parts_out_of_force, table_of
 from covenant_rules._engine.compiled.switches import Role, id_at_period
 from covenant_rules._engine.compiled.unscored import is_for_information
 from covenant_rules._engine.model.terms import ALWAYS, Dates, Unknown
@@ -347,6 +347,11 @@ def _lines_by_measure(covenant: Covenant) -> dict[str, list[tuple[str, Line]]]:
                 for measure in _computed_measures_used_by(line, compared):
                     uses.setdefault(measure, []).append((criterion.id, line))
     return uses
+
+
+def is_read_in(period: str | None, measure: str, covenant: Covenant) -> bool:
+    """Say whether some line in the table of *period* uses *measure*."""
+    return measure in _lines_by_measure(table_of(covenant, period))
 
 
 def is_of_one_criterion(covenant: Covenant, name: str) -> bool:

@@ -7,7 +7,7 @@ This module only lists the checks; the reader of reports and the advice run them
 
 from __future__ import annotations
 
-from collections.abc import Iterator, Mapping, Sequence
+from collections.abc import Iterable, Iterator, Mapping, Sequence
 from fractions import Fraction
 
 from attrs import define
@@ -16,6 +16,7 @@ from covenant_rules._common.frozen import FrozenDict
 from covenant_rules._common.memo import once_per_value
 from covenant_rules._engine.compiled.bloc import covenant_with_empty_slots
 from covenant_rules._engine.compiled.covenant import Computed, Covenant, Criterion, PartOf, Source
+from covenant_rules._engine.compiled.dated_criteria import periods_in_force
 from covenant_rules._engine.compiled.switches import Role, formula_in_period, split_variable_name
 from covenant_rules._engine.formula import rationals, tree
 from covenant_rules._engine.formula.labels import figure_label_of, nodes_of_computed_figures
@@ -97,12 +98,12 @@ def checks_of(covenant: Covenant) -> tuple[Sequence[ValueCheck], Formulas]:
 def value_checks(covenant: Covenant) -> Sequence[ValueCheck]:
     """Return the checks of computed figures, steps and marks in every period."""
     of_parts = _checks_of_parts(covenant_with_empty_slots(covenant))
-    return checks_in(tuple(covenant.criteria), covenant.period_ids, covenant.computed, of_parts)
+    return checks_in(tuple(covenant.criteria), covenant, covenant.computed, of_parts)
 
 
 def checks_in(
     criteria: Sequence[Criterion],
-    periods: Sequence[str | None],
+    covenant: Covenant,
     figures: Mapping[str, Computed] = FrozenDict(),
     of_parts: Sequence[ValueCheck] = (),
 ) -> list[ValueCheck]:
@@ -110,33 +111,38 @@ def checks_in(
 
     A source is checked once, under the name of its first use: by a line, as a computed figure, or as a ratio inside
     one of these. Then follow the checks *of_parts*, that a part does not exceed its whole, and those of entered marks.
+    A criterion with dates is checked only in the periods of the *covenant* in which it is in force.
     """
-    sources: dict[Source, _NamedChecks] = {}
+    sources: dict[tuple[Source, tuple[str | None, ...]], _NamedChecks] = {}
     for criterion in criteria:
+        periods = periods_in_force(criterion, covenant)
         for source, named in _checks_by_source(criterion, periods).items():
-            sources.setdefault(source, named)
+            sources.setdefault((source, periods), named)
+    periods = covenant.period_ids
     for name, computed in figures.items():
-        if computed.source not in sources:
-            sources[computed.source] = _checks_on(computed.source, OUT_OF_RANGE, name, periods)
-    for source, named in list(sources.items()):
+        if (computed.source, periods) not in sources:
+            named = _checks_on(computed.source, OUT_OF_RANGE, name, periods)
+            sources[computed.source, periods] = named
+    for (source, periods), named in list(sources.items()):
         for ratio in source.ratios:
-            if ratio not in sources:
-                sources[ratio] = _checks_on(ratio, OUT_OF_RANGE, named.name, periods)
-    checks = [*_without_repeats(sources), *of_parts]
+            if (ratio, periods) not in sources:
+                sources[ratio, periods] = _checks_on(ratio, OUT_OF_RANGE, named.name, periods)
+    checks = [*_without_repeats(sources.values()), *of_parts]
     for criterion in criteria:
+        periods = periods_in_force(criterion, covenant)
         checks += _checks_of_marks(criterion, periods)
         checks += _checks_of_targets(criterion, periods)
     return checks
 
 
-def _without_repeats(sources: Mapping[Source, _NamedChecks]) -> Iterator[ValueCheck]:
+def _without_repeats(sources: Iterable[_NamedChecks]) -> Iterator[ValueCheck]:
     """Yield the checks of all *sources*, but `PART_OF_NOTHING_CAPPED` only once for each ratio.
 
     That check warns of a ratio such as 3 files on time out of 0. A scoring line and its bonus would both warn, since
     they have two sources for the ratio, which differ only in their value for a whole of 0.
     """
     already_checked = set()
-    for named in sources.values():
+    for named in sources:
         for check in named.checks:
             if check.code == PART_OF_NOTHING_CAPPED:
                 if check.node in already_checked:

@@ -26,6 +26,7 @@ from covenant_rules._engine.compiled.covenant import (
     Line,
     criteria_of,
 )
+from covenant_rules._engine.compiled.dated_criteria import parts_out_of_force
 from covenant_rules._engine.compiled.node_ids import ids_in, require_node, unknown_node_error
 from covenant_rules._engine.compiled.printed_numbers import (
     format_figure,
@@ -356,6 +357,7 @@ class _Steps:
         self.steps = whole.steps
         self.weights = {period: formula.weight for period, formula in whole.periods.items()}
         self.formulas = {line.id: line.formula for line in covenant.lines}
+        self.criterion_ids = {line.id: each.id for each in covenant.criteria for line in each.lines}
         formulas = (step.points for steps in self.steps.values() for step in steps)
         # One calculation gives a unit's points after every step, so all formulas are prepared together.
         self.roots = tuple(dict.fromkeys(formulas))
@@ -421,8 +423,11 @@ class _Steps:
 
     def _rule(self, line: str, silent_periods: tuple[str | None, ...]) -> _Rule:
         """Return the first step of a line as its arithmetic is printed: with a plain 0 in the *silent_periods*."""
+        criterion = self.criterion_ids[line]
         in_periods = [
-            ZERO if period in silent_periods else formula_in_period(self.formulas[line], period)
+            ZERO
+            if period in silent_periods or criterion in parts_out_of_force(self.covenant, period)
+            else formula_in_period(self.formulas[line], period)
             for period in self.weights
         ]
         nodes = arrange([mean(in_periods, list(self.weights.values()))])

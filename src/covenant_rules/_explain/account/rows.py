@@ -34,6 +34,7 @@ from covenant_rules._engine.model.caps import CAPS
 from covenant_rules._engine.model.terms import NotApplicable
 from covenant_rules._engine.scoring.evidence import UnitEvidence, evidence_of
 from covenant_rules._engine.scoring.periods import terms_of
+from covenant_rules._engine.scoring.term_blocs import has_points_for_year, has_rules_for_periods
 from covenant_rules._explain.account.absences import absence_sentences
 from covenant_rules._explain.account.applying_standards import reduced_standards
 from covenant_rules._explain.account.counted_amounts import counted_amounts
@@ -175,6 +176,8 @@ def statement_rows(
             parts = [earned.points for earned in card.contents.values()]
             rows += _step_rows(sentences, card.filled, parts, ledger.rest, card.total)
         counted = counted_amounts(card, evidence, card.filled, language)
+        if has_rules_for_periods(ledger.bloc) and has_points_for_year(evidence.report):
+            counted = [*counted, say("periods.points_for_year", language)]
         rows.append(_total_row(card, [*absences, *counted], language))
     return rows
 

@@ -65,7 +65,7 @@ def _look_at_all(covenant: Covenant) -> _Look:
 @once_per_value
 def _look_at_slots(covenant: Covenant) -> _Look:
     slots = filled_slots(covenant)
-    return _Look(checks_in(slots, covenant.period_ids), slots, covenant)
+    return _Look(checks_in(slots, covenant), slots, covenant)
 
 
 def _results_and_targets(criterion: Criterion, covenant: Covenant) -> Iterator[tuple[Node, Node]]:

@@ -88,10 +88,16 @@ class Vocabulary:
     @cached_property
     def reporters(self) -> Mapping[str, Registration]:
         """Every unit that may report, with the registration that it counts for."""
-        return {
+        reporters = {
             unit: registration
             for registration in self.registrations
             for unit in (registration.unit, *registration.merged_from)
+        }
+        # Where a merger counts from a period, each former unit reports for itself until then.
+        return reporters | {
+            registration.unit: registration
+            for registration in self.registrations
+            if reporters[registration.unit].merged_in is not None
         }
 
     def units(self, name: str) -> tuple[str, ...]:

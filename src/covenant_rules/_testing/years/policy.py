@@ -118,12 +118,16 @@ class PolicyWriter:
         }
         self.names["passed"] = ["vote"]
 
-    def add_classes(self) -> None:
-        """Add three classes by points, perhaps with units that get none, and a class that an authority decided."""
+    def plain_classes(self) -> list[Document]:
+        """Return three classes by points alone."""
         upper = exact_text(self.standard / 2)
         lower = exact_text(self.standard / 4)
         bands = (f">= {upper}", f"{lower} ..< {upper}", f"< {lower}")
-        classes = [self.named(name, points=band) for name, band in zip(CLASSES, bands, strict=True)]
+        return [self.named(name, points=band) for name, band in zip(CLASSES, bands, strict=True)]
+
+    def add_classes(self) -> None:
+        """Add three classes by points, perhaps with units that get none, and a class that an authority decided."""
+        classes = self.plain_classes()
         for rule in classes[:-1]:  # the lowest class takes everybody else
             self._add_demands(rule)
         self.policy["classes"] = classes
@@ -273,9 +277,8 @@ class PolicyWriter:
             {"without_bonus": self.limit(self.standard)},
             {"months": self.limit(12)},
         ]
-        if (
-            "posts" not in self.covenant
-        ):  # a test of a part is refused where some post lacks that part
+        # A test of a part is refused where some post or some period lacks that part.
+        if "posts" not in self.covenant and "valid" not in node:
             comparisons.append({"points": {"of": node["id"], "is": self.limit(node["points"])}})
             comparisons.append({"percent": {"of": node["id"], "is": self.limit(100, lowest=1)}})
         comparisons.append({"weakest": {"of": tape.of(("criteria", "contents")), "is": ">= 50"}})

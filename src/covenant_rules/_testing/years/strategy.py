@@ -22,6 +22,7 @@ from covenant_rules._testing.years.figures import (
     add_whole,
 )
 from covenant_rules._testing.years.links import draw_linked_year
+from covenant_rules._testing.years.periods import divide_into_halves, with_rules_for_periods
 from covenant_rules._testing.years.policy import draw_policy
 from covenant_rules._testing.years.registrations import draw_registrations
 from covenant_rules._testing.years.reports import draw_reports
@@ -91,10 +92,16 @@ def draw_year(  # noqa: PLR0913  (the options of `bloc_years`)
     largest: int = 2,
     linked: bool = False,
     mid_year: bool = False,
+    by_period: bool = False,
 ) -> BlocYear:
-    """Draw one year of `bloc_years`, of up to *largest* contents of up to *largest* criteria."""
+    """Draw one year of `bloc_years`, of up to *largest* contents of up to *largest* criteria.
+
+    A year that is decided *by_period* has classes for its half-years, and may change its table and merge units in July.
+    """
     drawing = Drawing(tape, registry, frozenset(without))
     covenant = draw_covenant(drawing, largest)
+    if by_period:
+        divide_into_halves(drawing, covenant)
     registrations = draw_registrations(drawing, covenant, units or 2 + tape.below(3))
     rows, tasks = draw_reports(drawing, covenant, registrations["units"])
     if mid_year:
@@ -103,9 +110,11 @@ def draw_year(  # noqa: PLR0913  (the options of `bloc_years`)
         rows = _at_stage("half_year", early_rows) + _at_stage("final", rows)
         tasks = _at_stage("half_year", early_tasks) + _at_stage("final", tasks)
     awards = None
-    if drawing.uses("awards", once_in=2):
+    if by_period or drawing.uses("awards", once_in=2):
         awards = draw_policy(drawing, covenant, registrations["units"])
     year = BlocYear(covenant, registrations, awards, rows, tasks, registry)
+    if by_period:
+        year = with_rules_for_periods(drawing, year)
     # These rarer features are worked into the finished year.
     if drawing.uses("figures", once_in=3):
         add_figures(drawing, year)
