@@ -25,7 +25,7 @@ PROGRESS_EVERY = 250
 SHOWN_OF_A_KIND = 3
 
 
-def check_seed(seed, names, without=(), *, linked=False):
+def check_seed(seed, names, without=(), *, linked=False, by_period=False):
     """Yield the name, the year and the error of each invariant that fails on *seed*."""
     if seed % 3:
         without = [*without, "forfeits"]
@@ -38,7 +38,7 @@ def check_seed(seed, names, without=(), *, linked=False):
             continue
         options = options_for(CHECKS[name])
         options["without"] += without
-        year = year_of(seed, linked=linked, **options)
+        year = year_of(seed, linked=linked, by_period=by_period, **options)
         try:
             CHECKS[name](Run(year), seeded_tape(f"{seed}/{name}"))
         except Exception as error:
@@ -52,13 +52,16 @@ def main(arguments=None):
     parser.add_argument("--only", nargs="+", choices=CHECKS)
     parser.add_argument("--without", nargs="+", default=[], help="features that are not drawn")
     parser.add_argument("--linked", action="store_true", help="years that draw on another year")
+    parser.add_argument("--by-period", action="store_true", help="years whose half-years have classes")
     parser.add_argument("--keep", type=Path, help="a folder for the years that fail")
     options = parser.parse_args(arguments)
 
     names = options.only or [check.__name__ for check in (LINK_INVARIANTS if options.linked else INVARIANTS)]
     kinds = Counter()
     for seed in range(options.start, options.stop):
-        for name, year, error in check_seed(seed, names, options.without, linked=options.linked):
+        for name, year, error in check_seed(
+            seed, names, options.without, linked=options.linked, by_period=options.by_period
+        ):
             message = error.text("en") if hasattr(error, "diagnostics") else str(error)
             kind = f"{name}, {type(error).__name__}, {message.partition(':')[0][:60]}"
             kinds[kind] += 1

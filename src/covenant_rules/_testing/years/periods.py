@@ -59,16 +59,16 @@ def _replace_in_july(
             breakers.append({kind: name})
 
 
-def date_mergers(drawing: Drawing, units: Sequence[Document]) -> None:
+def _date_mergers(drawing: Drawing, units: Sequence[Document]) -> None:
     """Let the drawn mergers count from the start of the year. The last unit may take in the first from July on."""
     for unit in units:
         if "merged_from" in unit:
             unit["merged_in"] = "h1"
     former, successor = units[0], units[-1]
-    are_unmerged = "merged_from" not in former and "merged_from" not in successor
+    are_unmerged = "merged_from" not in former and not successor.keys() & {"merged_from", "active"}
     if former is not successor and are_unmerged and drawing.uses("mergers", once_in=2):
         successor["active"] = {"from": HALF_YEARS["h1"]["from"]}
-        successor["merged_in"] = "h2"
+        successor |= {"merged_from": [former["unit"]], "merged_in": "h2"}
 
 
 def with_rules_for_periods(drawing: Drawing, year: BlocYear) -> BlocYear:
@@ -88,10 +88,9 @@ def with_rules_for_periods(drawing: Drawing, year: BlocYear) -> BlocYear:
 
     rows = [row for row in year.rows if _is_in_force(row, year.covenant)]
     tasks = year.tasks
-    # Its former unit is named only now, so that both have reports of their own.
+    _date_mergers(drawing, units)
     if units[-1].get("merged_in") == "h2":
         former = units[0]["unit"]
-        units[-1]["merged_from"] = [former]
         rows = [row for row in rows if row["unit"] != former or not row["measure"].endswith("@h2")]
         tasks = [task for task in tasks if (task["unit"], task["period"]) != (former, "h2")]
     return evolve(year, rows=rows, tasks=tasks)
