@@ -19,7 +19,7 @@ from covenant_rules._engine.model.links import Source
 from covenant_rules._load.links.meaning import whole_year_links
 from covenant_rules._load.links.movements import ended_movements, running_movements
 from covenant_rules._load.links.structuring import LAST_YEAR, THIS_YEAR
-from covenant_rules._load.next_values import Values, carried_over
+from covenant_rules._load.next_values import Values, carried_over, lists_at_the_end
 
 
 def next_links(parts: Values, bloc: Bloc, ended: set[str]) -> Values | None:
@@ -169,9 +169,8 @@ def _next_sources(links: Values, bloc: Bloc, ended: set[str]) -> Values:
         sources[name] = source
         is_own_year = old.get("path") in THIS_YEAR  # such as "."
         if "match" in source:
-            source["match"] = _next_match(
-                source["match"], ended, unit_names, is_own_year=is_own_year
-            )
+            match = lists_at_the_end(source["match"], bloc.covenant)
+            source["match"] = _next_match(match, ended, unit_names, is_own_year=is_own_year)
         # Only the year itself, and a movement that goes on, are found at the same path next year.
         if "path" in old and (is_own_year or name in running):
             source["path"] = old["path"]

@@ -7,16 +7,19 @@ from __future__ import annotations
 
 import re
 from calendar import monthrange
+from contextlib import suppress
 from datetime import date
 from functools import partial
 from typing import Any
 
-from covenant_rules._common.diagnostics import NumberError
+from covenant_rules._common.diagnostics import NumberError, ReportError
 from covenant_rules._compiler.structuring import fields_by_key
 from covenant_rules._engine.compiled.bloc import Bloc
+from covenant_rules._engine.compiled.covenant import Covenant
 from covenant_rules._engine.formula.quantity import parse_date
 from covenant_rules._engine.model.lifetimes import Lifetime, lifetime_of
 from covenant_rules._engine.model.terms import DEFAULT_EDITION
+from covenant_rules._engine.scoring.periods import term_named
 from covenant_rules._load.links.structuring import YEAR
 
 DAY = r"\d{4}-\d\d-\d\d|\d{1,2}/\d{1,2}/\d{4}"
@@ -132,3 +135,18 @@ def _a_year_later(match: re.Match[str], *, ends_a_span: bool) -> str:
         return date(day.year + 1, day.month, min(day.day, days_in_new_month)).isoformat()
     except (NumberError, ValueError):
         return match[0]
+
+
+def lists_at_the_end(lists: Values, covenant: Covenant) -> Values:
+    """Return *lists* without keys such as `leaders@q3..q4`. The list that held in the last period takes the name."""
+    spans = {}
+    for key in lists:
+        name, _, periods = key.rpartition("@")
+        with suppress(ReportError):  # then the `@` is part of a name
+            if name:
+                spans[key] = term_named(covenant, periods).periods
+    carried = {key: members for key, members in lists.items() if key not in spans}
+    for key in sorted(spans, key=lambda key: -len(spans[key])):  # the narrowest counts
+        if covenant.period_ids[-1] in spans[key]:
+            carried[key.rpartition("@")[0]] = lists[key]
+    return carried

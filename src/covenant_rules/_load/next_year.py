@@ -28,6 +28,7 @@ from covenant_rules._load.next_values import (
     Values,
     carried_over,
     dated_edition,
+    lists_at_the_end,
     move_dates,
     move_years,
     names_only_years,
@@ -44,6 +45,7 @@ def next_year(
 
     Dates move by a year, and so does the year in the title of an award, a ballot or a report.
     Targets, those in slots too, ballots, violations and units that have ended are left behind.
+    A group or a leader's staff that changed during the year starts the next one as it was in the last period.
     A target in a slot becomes `registered`, unless a ready criterion needs its number, such as for a limit.
 
     The part `links` calls the old year `last-year`. From that source it takes the awards, and for each measure
@@ -91,7 +93,7 @@ def next_year(
     return {
         "covenant": covenant,
         "registrations": _next_registrations(parts["registrations"], bloc, ended),
-        "awards": _next_awards(parts["awards"], old_years, ended),
+        "awards": _next_awards(parts["awards"], bloc, old_years, ended),
         "links": links,
     }
 
@@ -212,13 +214,19 @@ def _fixed_settings(lines: Iterable[Mapping[str, Any]]) -> Iterator[str]:
                 yield from placeholders(value)
 
 
-def _next_awards(old: Values | None, old_years: list[int], ended: set[str]) -> Values | None:
+def _next_awards(
+    old: Values | None, bloc: Bloc, old_years: list[int], ended: set[str]
+) -> Values | None:
     """Return next year's awards: the same rules, with those facts that last, but none of *ended* units."""
     if old is None:
         return None
     awards: Values = move_dates(old)
     _move_titles(awards, old_years)
     facts = carried_over(old.get("facts") or {}, Facts)
+    if bloc.awards and bloc.awards.terms and "groups" in facts:
+        # A group that had members for only a part of the year stays, since conditions may name it.
+        empty: Values = {name: [] for name in bloc.awards.year.groups}
+        facts["groups"] = empty | lists_at_the_end(facts["groups"], bloc.covenant)
 
     # The ended units and their people leave the lists of the facts, which are changed in place.
     people = facts.get("people", [])

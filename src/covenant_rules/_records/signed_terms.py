@@ -71,7 +71,7 @@ def _term_key(term: Term) -> str:
 
 
 def _totals_and_classes(standings: Standings) -> Json:
-    """Return "96.5 top" for each unit. Those without a result are left out, so that a later newcomer changes nothing."""
+    """Return "96.5 top" for each unit. One without a result is left out, so a later newcomer changes nothing."""
     classes = conclude_as_decided(standings).classes
     results = {}
     for result in standings:

@@ -31,12 +31,23 @@ def expand_awards(document: Document, scope: LineScope) -> Document:
 
     What is malformed stays as it is, for the ordinary checks to name.
     """
-    if not isinstance(document.value, dict):
-        return document
-    awards = dict(document.value)
+    awards = _expand_rules(document.value, (), scope)
+    if isinstance(awards, dict) and isinstance(entries := awards.get("periods"), list):
+        periods = [
+            _expand_rules(rules, ("periods", number), scope) for number, rules in enumerate(entries)
+        ]
+        awards = awards | {"periods": periods}
+    return evolve(document, value=awards)
+
+
+def _expand_rules(written: Plain, at: PathKey, scope: LineScope) -> Plain:
+    """Return the rules of the year, or of one entry of `periods`, with all that they take from sectors."""
+    if not isinstance(written, dict):
+        return written
+    awards = dict(written)
     own = awards.get("conditions", [])
     if not isinstance(own, list):
-        return document
+        return written
     defined = {_text_under("id", condition) for condition in own}
     # `_expand_rule` adds each ready condition that it meets, with where that is first named.
     ready_conditions: dict[str, PathKey] = {}
@@ -44,7 +55,7 @@ def expand_awards(document: Document, scope: LineScope) -> Document:
         rules = awards.get(section)
         if isinstance(rules, list):
             awards[section] = [
-                _expand_rule(rule, (section, number), defined, ready_conditions, scope)
+                _expand_rule(rule, (*at, section, number), defined, ready_conditions, scope)
                 for number, rule in enumerate(rules)
             ]
     # Each of them joins the file's own named conditions, whose list the loop above has replaced too.
@@ -52,12 +63,12 @@ def expand_awards(document: Document, scope: LineScope) -> Document:
     assert isinstance(conditions, list)
     for name, path in ready_conditions.items():
         ready = scope.ready[name]
-        scope.problems.places.aliases["conditions", len(conditions)] = path
+        scope.problems.places.aliases[*at, "conditions", len(conditions)] = path
         title = {"vi": ready.title.vi, "en": ready.title.en}
         named = {"id": name, "title": title, **ready.definition, "source": str(ready.source)}
         conditions.append(to_plain(named))
         awards["conditions"] = conditions
-    return evolve(document, value=awards)
+    return awards
 
 
 def _expand_rule(

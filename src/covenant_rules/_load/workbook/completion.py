@@ -28,6 +28,7 @@ from covenant_rules._load.workbook.exclusions import complete_exclusions
 from covenant_rules._load.workbook.joined_entries import check_joined_entries
 from covenant_rules._load.workbook.links import LINKS
 from covenant_rules._load.workbook.membership import groups_of, join_groups, resolve_post
+from covenant_rules._load.workbook.period_rows import restore_from_cells
 from covenant_rules._load.workbook.renumbering import find_renumbering
 from covenant_rules._load.workbook.retitled_rows import check_old_questions
 from covenant_rules._load.workbook.review import keeps_percents, reads_by_clause
@@ -118,7 +119,9 @@ def _complete_policy(
         as_typed = book.values[AWARDS]
         as_typed["facts"]["earlier"] = read_earlier(book.earlier_awards, as_typed, book.values)
     policy: dict[str, Any] = rename_values(book.values.get(AWARDS, {}), id_for)
-    _join_quota_bases(policy)
+    restore_from_cells(policy, book.values)
+    for rules in (policy, *policy.get("periods", ())):
+        _join_quota_bases(rules)
     for unit in units:
         join_groups(unit, policy, id_for)
         if "post" in unit:

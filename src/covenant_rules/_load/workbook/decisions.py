@@ -22,6 +22,8 @@ def distinguish_decided_awards(policy: dict[str, Any]) -> None:
     for decision in decisions:
         if not isinstance(decision, dict) or "award" in decision or "class" not in decision:
             continue
+        if "period" in decision:  # a month or quarter has only classes
+            continue
         name = str(decision["class"])
         # Where there are no classes at all, even an unknown name can only mean an award.
         may_be_award = awards.matches(name) or not policy.get("classes")

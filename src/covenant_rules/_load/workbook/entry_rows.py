@@ -19,6 +19,7 @@ from covenant_rules._load.workbook.cell_syntax import UNKNOWN_WORD, WRITTEN_TWIC
 from covenant_rules._load.workbook.cell_values import read_cell
 from covenant_rules._load.workbook.earlier_awards import EARLIER, is_in_lines
 from covenant_rules._load.workbook.links import COLUMNS, read_link_row
+from covenant_rules._load.workbook.period_rows import FOR_PERIODS, VETOED, periods_in_cell
 from covenant_rules._load.workbook.workbook_values import TargetCell, WorkbookValues
 from covenant_rules._load.workbook.worksheet_tables import Row
 from covenant_rules._load.workbook.worksheets import (
@@ -125,13 +126,39 @@ def _read_policy_row(
     # An election has no columns of its own, and uses those of an award's quota for its seats and ties.
     if section == "elections":
         cells = {ELECTION_KEYS.get(key, key): box for key, box in cells.items()}
-    entries = policy.setdefault(section, [])
-    entry_id = _add_entry(book, entries, (AWARDS, section), cells, id_key="id")
+    rules, path = _rules_of_row(book, policy, cells)
+    entries = rules.setdefault(section, [])
+    entry_id = _add_entry(book, entries, (*path, section), cells, id_key="id")
     # An award whose quota says in which order to pick the winners may leave its conditions empty.
     if section == AWARDS and "quota.order" in cells:
         entries[-1].setdefault("when", [])
     if fact and result:
         _put_fact(book, fact, entry_id, result)
+
+
+def _rules_of_row(
+    book: WorkbookValues, policy: dict[str, Any], cells: dict[str, Box]
+) -> tuple[dict[str, Any], PathKey]:
+    """Return the year's rules or those of the periods that a row names, with their path; take its cells on them."""
+    rules = policy
+    path: PathKey = (AWARDS,)
+    if (box := cells.pop(FOR_PERIODS, None)) is not None:
+        periods = periods_in_cell(box.text)
+        entries = policy.setdefault("periods", [])
+        known = [entry.get("of", []) for entry in entries]
+        if periods not in known:
+            entries.append({"of": periods} if periods else {})
+            known.append(periods)
+        number = known.index(periods)
+        rules, path = entries[number], (AWARDS, "periods", number)
+        for at in (path[:-1], path, (*path, "of")):
+            book.cells.setdefault(at, box.span)
+    if (box := cells.pop(VETOED, None)) is not None:
+        vetoed: dict[str, Any] = {}  # stays empty if the cell has a mistake
+        book.fill(vetoed, path, [("vetoed", box)])
+        if vetoed and vetoed["vetoed"] != rules.get("vetoed"):  # each veto may repeat it
+            book.put(rules, path, ("vetoed",), vetoed["vetoed"], box.span)
+    return rules, path
 
 
 def _put_fact(book: WorkbookValues, fact: str, entry_id: str, box: Box) -> None:

@@ -58,7 +58,12 @@ def join_groups(unit: dict[str, Any], policy: dict[str, Any], id_for: Callable[[
     names = unit.pop(MEMBER_OF, [])
     for name in names if isinstance(names, list) else [names]:
         groups = groups_of(policy)
-        members = groups.setdefault(_spelt_as(id_for(str(name)), groups), [])
+        # In `leaders@q3..q4`, the group's name is followed by the periods in which this list holds.
+        group, at_sign, periods = (
+            str(name).partition("@") if "periods" in policy else (name, "", "")
+        )
+        key = _spelt_as(id_for(str(group).strip()), groups) + at_sign + periods.strip()
+        members = groups.setdefault(key, [])
         if isinstance(members, list) and unit["unit"] not in members:
             members.append(unit["unit"])
 

@@ -98,7 +98,11 @@ def read_bloc_workbook(
         files["registrations.yaml"] = ((), {"covenant": covenant_id, "units": units})
     if links:
         files["links.yaml"] = ((LINKS,), links)
-    if policy.keys() & {*RESULTS, "facts"}:  # general settings alone make no `awards.yaml`
+    if policy.keys() & {
+        *RESULTS,
+        "facts",
+        "periods",
+    }:  # general settings alone make no `awards.yaml`
         files["awards.yaml"] = ((AWARDS,), {"covenant": covenant_id, **policy})
     return {
         file_name: _document(book, file_name, prefix, values, shown)

@@ -16,6 +16,7 @@ from covenant_rules._load.workbook.cell_syntax import LISTED, NAMES
 from covenant_rules._load.workbook.cell_words import choice_words
 from covenant_rules._load.workbook.links import COLUMNS, LINKS, ROW_KIND
 from covenant_rules._load.workbook.membership import MEMBER_OF
+from covenant_rules._load.workbook.period_rows import FOR_PERIODS, VETOED
 
 KIND = "kind"  # whether a row is a content, a criterion or a line
 UNIT = "unit"  # of measure
@@ -37,8 +38,8 @@ UNITS = (
     "post", MEMBER_OF,
 )  # fmt: skip
 POLICY = (
-    SORT, "title.vi", "points", "when", "otherwise", "quota.at_most", "quota.percent", "quota.of", "quota.rounding",
-    "quota.order", "quota.ties", "quota.unused", RESULT, MORE, "id", "title.en",
+    SORT, FOR_PERIODS, "title.vi", "points", "when", "otherwise", VETOED, "quota.at_most", "quota.percent", "quota.of",
+    "quota.rounding", "quota.order", "quota.ties", "quota.unused", RESULT, MORE, "id", "title.en",
 )  # fmt: skip
 HEAD = ("meaning", VALUE, KEY)  # the columns of the general settings
 

@@ -22,7 +22,7 @@ from covenant_rules._load.loader import inspect_files
 from covenant_rules._load.loading_phases import NO_UNITS
 from covenant_rules._load.year_files import Files
 from covenant_rules._office.cli.blocs import installed_rules, scorable_bloc
-from covenant_rules._office.cli.options import Lang, Registrations
+from covenant_rules._office.cli.options import Lang, Period, Registrations
 from covenant_rules._office.cli.screen import CLEAN, ERRORS, language_of, show
 
 
@@ -36,7 +36,7 @@ def batch_command(  # noqa: PLR0913  (the options of the command)
     strict: bool = False,
     bad: Path | None = None,
     stage: str | None = None,
-    period: options.Period = None,
+    period: Period = None,
     registrations: Registrations = None,
     all_registered: bool = False,
     progress: Annotated[bool | None, Parameter(negative="--no-progress")] = None,

@@ -39,7 +39,7 @@ from covenant_rules._load.office import find_office_file, read_office
 from covenant_rules._load.year_files import Files
 from covenant_rules._office.backups import write_document
 from covenant_rules._office.cli.blocs import opened
-from covenant_rules._office.cli.options import Folder, Lang, Reports, Stage
+from covenant_rules._office.cli.options import Folder, Lang, Period, Reports, Stage
 from covenant_rules._office.cli.screen import (
     CLEAN,
     backing_up,
@@ -62,7 +62,7 @@ def papers_command(  # noqa: PLR0913  (each is an option of the command)
     out: Path,
     only: str = "",
     stage: Stage = None,
-    period: options.Period = None,
+    period: Period = None,
     reports: Reports = None,
     previous: Annotated[tuple[Path, ...], Parameter(negative="", show_default=False)] = (),
     office: Path | None = None,

@@ -23,8 +23,8 @@ from covenant_rules._engine.compiled.targets import targets_of
 from covenant_rules._engine.formula.units_of_measure import FINE_DECIMALS
 from covenant_rules._explain.rules.targets import describe_target
 from covenant_rules._load.compiled_definition import read_covenant
+from covenant_rules._load.workbook import period_rows, slots
 from covenant_rules._load.workbook import reader as layout
-from covenant_rules._load.workbook import slots
 from covenant_rules._load.workbook.amount_decimals import AMOUNT_DECIMALS
 from covenant_rules._load.workbook.cell_syntax import (
     cell_text,
@@ -314,12 +314,18 @@ def _unit_row(unit: Values) -> Values:
 
 def _write_awards(book: CovenantBook, policy: Values, other_titles: Sequence[str]) -> None:
     """Write the worksheet of classes, awards, ballots and the like, which are taken out of *policy*."""
+    period_rows.prepare_for_cells(policy)
+    of_periods = [
+        (section, rule | {"quota": _take_quota(rule, section)})
+        for section, rule in period_rows.take_period_rules(policy, book.language)
+    ]
     rows = [
         {SORT: say(f"worksheets.sort_{section}", book.language), **rule}
-        for section, rule in _take_policy_rules(policy)
+        for section, rule in (*of_periods, *_take_policy_rules(policy))
     ]
     _use_titles_in_conditions(rows, other_titles)
-    book.write_table(AWARDS, layout.POLICY, _flat(rows))
+    needless = () if book.has_periods or of_periods else period_rows.COLUMNS
+    book.write_table(AWARDS, [key for key in layout.POLICY if key not in needless], _flat(rows))
 
 
 def _take_policy_rules(policy: Values) -> Iterator[tuple[str, Values]]:

@@ -32,6 +32,7 @@ from covenant_rules._load.workbook.cell_syntax import (
 )
 from covenant_rules._load.workbook.links import COLUMNS as LINK_COLUMNS
 from covenant_rules._load.workbook.membership import MEMBER_OF
+from covenant_rules._load.workbook.period_rows import FOR_PERIODS, VETOED
 from covenant_rules._load.workbook.reader import (
     AWARDS,
     DAYS,
@@ -62,7 +63,7 @@ WIDTHS = {
     SORT: 16, "when": 34, "otherwise": 16, "quota.of": 20, "quota.order": 14, "quota.ties": 18, "quota.unused": 16,
     "quota.rounding": 18, RESULT: 30, "link.kind": 22, "link.from": 14, "link.path": 28, "link.name": 26,
     "link.take": 16, "link.of": 28, "not_applicable": 22, "post": 18, "wording": 50, "documents": 40,
-    MEMBER_OF: 22,
+    MEMBER_OF: 22, FOR_PERIODS: 16, VETOED: 16,
     **dict.fromkeys((*slots.RULE_COLUMNS, slots.BETTER, slots.NUMBER), 22), slots.BODY: 34, slots.INDICATOR: 90,
 }  # fmt: skip
 USUAL_WIDTH = 11
@@ -304,6 +305,8 @@ class CovenantBook(Book):
             return self._listed_in("G", len(self.indicators))
         if key == SORT:  # the section of `awards.yaml` that a row belongs to
             return [say(f"worksheets.sort_{section}", self.language) for section in RESULTS]
+        if key == FOR_PERIODS:
+            return [say("worksheets.each_period", self.language)]
         if key in STRUCTURED and key != CORRECTS:  # its cell holds lines, not one word
             return []
         choices = choice_words(key.removeprefix(f"{AWARDS}."))
