@@ -211,8 +211,8 @@ def log(warnings: Sequence[Diagnostic]) -> None:
 
 
 def unit_paper(year: Year, unit: str) -> bytes:
-    """Return what one unit signs: form 02 of a civil servant, else its account."""
-    write = write_form_02 if year.body is Body.STAFF else write_account
+    """Return what one unit signs: form 02 for a civil servant's whole year, else its account."""
+    write = write_form_02 if year.body is Body.STAFF and not year.is_partial else write_account
     return write(year, unit)
 
 

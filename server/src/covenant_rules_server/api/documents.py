@@ -87,6 +87,7 @@ class Standings(Schema):
     covenant: str
     edition: str
     stage: str
+    period: str | None = Field(None, description="Only where a part of the year was scored.")
     illustrative: bool
     units: list[Unit]
     receipt: dict[str, Any]

@@ -10,7 +10,7 @@ from collections.abc import Collection, Iterator, Mapping, Sequence
 
 from attrs import evolve
 
-from covenant_rules._common.diagnostics import CovenantError, did_you_mean
+from covenant_rules._common.diagnostics import CovenantError, Diagnostic, did_you_mean
 from covenant_rules._common.language import Text, id_of, word
 from covenant_rules._compiler.documents.problems import PathKey, Problems
 from covenant_rules._engine.awards.entrants import entrant_kinds, is_unit_level_condition
@@ -199,7 +199,7 @@ def check_class_conditions(
 
 
 def check_decisions(bloc: Bloc, policy: Policy, problems: Problems) -> None:
-    """Conclude the year, to report decisions without effect and surprising outcomes."""
+    """Conclude the year and its terms, to report decisions without effect and surprising outcomes."""
     has_inputs = bloc.reports or bloc.links.figures or policy.year.decided or policy.year.ballots
     if not has_inputs:
         return
@@ -208,12 +208,20 @@ def check_decisions(bloc: Bloc, policy: Policy, problems: Problems) -> None:
     from covenant_rules._engine.awards.conclude import apply_policy  # noqa: PLC0415  (loading does not need them)
     from covenant_rules._engine.awards.surprises import verdict_refusals, verdict_warnings  # noqa: PLC0415
 
-    try:
-        standings = score(bloc, stage=bloc.deciding_stage)
-        conclusions = apply_policy(standings)
-    except CovenantError:  # the command that decides will say why; a warning never stops `check`
-        return
-    warnings = verdict_warnings(policy, standings, conclusions.verdicts, with_advice=True)
-    for path, problem in (*verdict_refusals(policy, standings, conclusions.verdicts), *warnings):
-        span = problems.places.of(path)
-        problems.diagnostics.append(evolve(problem, span=span))
+    reported: list[Diagnostic] = []
+    for period, rules in (*((term.name, term.policy) for term in policy.terms), (None, policy)):
+        try:
+            standings = score(bloc, stage=bloc.deciding_stage, period=period)
+            verdicts = apply_policy(standings).verdicts
+        except (
+            CovenantError
+        ):  # the command that decides will say why; a warning never stops `check`
+            return
+        places = evolve(problems.places, aliases=dict(rules._aliases))  # noqa: SLF001  (Policy is public, this is not)
+        warnings = verdict_warnings(rules, standings, verdicts, with_advice=True)
+        located = (*verdict_refusals(rules, standings, verdicts), *warnings)
+        diagnostics = [evolve(problem, span=places.of(path)) for path, problem in located]
+        # Several months may well have the same to say.
+        new = [problem for problem in diagnostics if problem not in reported]
+        problems.diagnostics.extend(new)
+        reported += new

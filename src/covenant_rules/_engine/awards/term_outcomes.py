@@ -13,7 +13,7 @@ from covenant_rules._engine.awards.in_periods import Outcome
 from covenant_rules._engine.compiled.bloc import Bloc
 from covenant_rules._engine.formula.table import Band
 from covenant_rules._engine.model.conditions import ANY, AllOf, Marked, Measured, Not
-from covenant_rules._engine.model.policy import Policy
+from covenant_rules._engine.model.policy import ClassedTerm, Policy
 from covenant_rules._engine.scoring.score import score
 
 
@@ -43,6 +43,14 @@ def outcomes_in(bloc: Bloc, stage: str, term: str) -> Mapping[str, Outcome]:
         for unit in evaluator.facts.entrants(people=False)
         if unit not in absent
     }
+
+
+def classes_by_term(bloc: Bloc, stage: str, unit: str) -> Iterator[tuple[ClassedTerm, str]]:
+    """Yield each term inside the time of *bloc* in which *unit* has a class for certain, with that class."""
+    for term in bloc.awards.terms if bloc.awards else ():
+        outcome = outcomes_in(bloc, stage, term.name).get(unit, ())
+        if len(outcome) == 1:
+            yield from ((term, name) for name in outcome if name is not None)
 
 
 def _ways_to_no_class(evaluator: Evaluator) -> Iterator[AbstractSet[str]]:

@@ -151,6 +151,8 @@ class Ledger:
     nodes: tuple[Account, ...]
     entries: tuple[Entry, ...]
     bloc: Bloc = field(eq=False, kw_only=True)
+    # The figures are a trial for one unit, so its bloc cannot tell the classes of the periods.
+    _is_trial: bool = field(default=False, eq=False, kw_only=True, alias="_is_trial")
 
     def __repr__(self) -> str:
         """Return whose account it is, and its total."""

@@ -11,7 +11,7 @@ from typing import TYPE_CHECKING
 
 from attrs import evolve, frozen
 
-from covenant_rules._common.language import Language, say
+from covenant_rules._common.language import Language, Text, say
 from covenant_rules._common.stages import is_six_months
 from covenant_rules._engine.compiled.covenant import (
     Content,
@@ -33,7 +33,7 @@ from covenant_rules._engine.formula.tree import Apply, Constant, Op, Symbol
 from covenant_rules._engine.model.caps import CAPS
 from covenant_rules._engine.model.terms import NotApplicable
 from covenant_rules._engine.scoring.evidence import UnitEvidence, evidence_of
-from covenant_rules._engine.scoring.periods import terms_of
+from covenant_rules._engine.scoring.periods import Term, terms_of
 from covenant_rules._explain.account.absences import absence_sentences
 from covenant_rules._explain.account.applying_standards import reduced_standards
 from covenant_rules._explain.account.counted_amounts import counted_amounts
@@ -154,7 +154,7 @@ def statement_rows(
     absences = list(absence_sentences(evidence, language, notes=notes))
     # If a person's post is unknown, or no period counts, there is nothing to list.
     if evidence.participation.lacks_post or not evidence.participation.counted_periods:
-        return [_total_row(card, absences, language)]
+        return [_total_row(ledger, absences, language)]
     if requirements is None:
         requirements = requirements_in(ledger, named)
     sentences = Sentences(card, evidence, language, requirements, has_headings)
@@ -175,7 +175,7 @@ def statement_rows(
             parts = [earned.points for earned in card.contents.values()]
             rows += _step_rows(sentences, card.filled, parts, ledger.rest, card.total)
         counted = counted_amounts(card, evidence, card.filled, language)
-        rows.append(_total_row(card, [*absences, *counted], language))
+        rows.append(_total_row(ledger, [*absences, *counted], language))
     return rows
 
 
@@ -387,15 +387,16 @@ def _scaling(sentences: Sentences, node: Covenant | Content, added: Interval) ->
     return f" ({equation_text(scaled, {base: earned}, card.filled.rounding, sentences.language)})"
 
 
-def _total_row(card: Scorecard, sentences: Sequence[str], language: Language) -> StatementRow:
+def _total_row(ledger: Ledger, sentences: Sequence[str], language: Language) -> StatementRow:
     """Return the last row: the total, with remarks on the unit's status, its periods and any ranges."""
+    card = ledger.card
     remarks = []
     reason = card.status_reason
     if reason is not None:  # "Not classified: REASON."
         status = upper_first(say(f"standings.status_{card.status}", language))
         remarks.append(f"{status}: {reason.in_(language)}.")
     remarks += sentences
-    if period_totals := list(_period_totals(card, language)):
+    if period_totals := list(_period_totals(card, _classes_of_terms(ledger), language)):
         remarks.append(say("clauses.period_totals", language, "; ".join(period_totals)))
     if card.is_classified and any(score.points.exact is None for score in card.contents.values()):
         # Open points get no rows of steps, so the weights of a mean stand here.
@@ -407,8 +408,23 @@ def _total_row(card: Scorecard, sentences: Sequence[str], language: Language) ->
     )
 
 
-def _period_totals(card: Scorecard, language: Language) -> Iterator[str]:
-    """Yield the total of each period, such as "First half: 88", with "(weight 2)" where the weights differ."""
+def _classes_of_terms(ledger: Ledger) -> dict[Term, Text]:
+    """Return the title of the unit's class in each month or quarter where that is decided."""
+    bloc, card = ledger.bloc, ledger.card
+    if bloc.awards is None or not bloc.awards.terms or ledger._is_trial:  # noqa: SLF001  (Ledger is public, this is not)
+        return {}
+    from covenant_rules._engine.awards.term_outcomes import classes_by_term  # noqa: PLC0415  (most accounts need no classes)
+
+    return {
+        Term(term.name, term.title, term.periods): term.class_title(name)
+        for term, name in classes_by_term(bloc, card.stage, card.unit)
+    }
+
+
+def _period_totals(
+    card: Scorecard, classes: Mapping[Term, Text], language: Language
+) -> Iterator[str]:
+    """Yield each period's total and class, such as "First half: 88, Good", and its weight where the weights differ."""
     weights = {str(period.id): period.weight for period in card.filled.periods if period.weight}
     # The terms are the periods, and the quarters and half-years that they make up.
     for name, term in terms_of(card.filled).items():
@@ -420,4 +436,8 @@ def _period_totals(card: Scorecard, language: Language) -> Iterator[str]:
         if name in weights and len(set(weights.values())) > 1:
             weight = format_number(weights[name], language, exactly=True)
             text = say("clauses.period_weight", language, text, weight)
-        yield text
+        yield f"{text}, {classes[term].in_(language)}" if term in classes else text
+    # A range such as `t1..t4` has no total on the scorecard.
+    for term, title in classes.items():
+        if term not in terms_of(card.filled).values():
+            yield f"{term.title.in_(language)}: {title.in_(language)}"

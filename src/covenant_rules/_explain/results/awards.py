@@ -17,6 +17,7 @@ from covenant_rules._engine.awards.evaluate import State
 from covenant_rules._engine.awards.reasons import ShareFound, Verdict
 from covenant_rules._engine.awards.words import share_text
 from covenant_rules._engine.model.policy import AwardRule, ClassRule, Policy
+from covenant_rules._engine.scoring.periods import scored_term
 from covenant_rules._explain.account.mid_year import mid_year_notice, title_at_stage
 from covenant_rules._explain.results.grounds import Grounds, names_of
 from covenant_rules._explain.results.own_reasons import OwnReasons
@@ -216,4 +217,6 @@ def _stage_notice(conclusions: Conclusions, language: Language) -> str:
     standings = conclusions.standings
     if notice := mid_year_notice(standings.stage, themed=standings.covenant.themed):
         return notice.in_(language)
-    return say("awards.stage", language, stage_name(standings.stage))
+    notice = say("awards.stage", language, stage_name(standings.stage))
+    term = scored_term(standings.covenant)
+    return notice if term is None else f"{term.title.in_(language)}. {notice}"

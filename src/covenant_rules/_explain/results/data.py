@@ -19,9 +19,11 @@ from covenant_rules._common.progress import track_progress
 from covenant_rules._engine.awards.conclude import Conclusions, conclude
 from covenant_rules._engine.awards.evaluate import State
 from covenant_rules._engine.awards.reasons import Verdict
+from covenant_rules._engine.awards.term_outcomes import classes_by_term
 from covenant_rules._engine.formula.interval import Interval
+from covenant_rules._engine.scoring.periods import scored_term
 from covenant_rules._engine.scoring.scorecard import STATUSES_WITH_KNOWN_TOTAL, Earned, Scorecard
-from covenant_rules._engine.scoring.standing import Position, Standings
+from covenant_rules._engine.scoring.standing import Position, Result, Standings
 from covenant_rules._engine.scoring.subtotals import subtotals
 
 _LISTED = ("stated", "missing", "vetoes", "open_vetoes", "because")
@@ -79,9 +81,10 @@ def standings_data(standings: Standings) -> dict[str, Any]:
         "covenant": covenant.id,
         "edition": covenant.edition,
         "stage": standings.stage,
+        **_period(standings),
         "illustrative": standings.bloc.illustrative,
         "units": [
-            _unit(result.card, result.position)
+            _unit(result)
             | {"class": classes.get(result.card.unit), "awards": awards[result.card.unit]}
             for result in track_progress(standings, "results")
         ],
@@ -89,8 +92,15 @@ def standings_data(standings: Standings) -> dict[str, Any]:
     }
 
 
-def _unit(card: Scorecard, position: Position) -> dict[str, Any]:
+def _period(standings: Standings) -> dict[str, str]:
+    """Return the key `period`, which only the documents of a part of the year have."""
+    term = scored_term(standings.covenant)
+    return {} if term is None else {"period": term.name}
+
+
+def _unit(result: Result) -> dict[str, Any]:
     """Return a unit's results. Points that are still open are None, and their range stands beside them."""
+    card, position = result.card, result.position
     has_total = card.status in STATUSES_WITH_KNOWN_TOTAL
     return {
         "unit": card.unit,
@@ -116,7 +126,7 @@ def _unit(card: Scorecard, position: Position) -> dict[str, Any]:
         "criteria": {node: _criterion(score) for node, score in card.criteria.items()},
         **_subtotals(card),
         **({"bloc": card.bloc} if card.bloc else {}),
-        **({"periods": _periods(card)} if card.filled.periods else {}),
+        **({"periods": _periods(result)} if card.filled.periods else {}),
         **{name: to_plain_data(getattr(card, name)) for name in _LISTED},
     }
 
@@ -128,11 +138,17 @@ def _tied_with(position: Position) -> tuple[str, ...]:
     return position.tied[:1]
 
 
-def _periods(card: Scorecard) -> dict[str, Any]:
-    return {
+def _periods(result: Result) -> dict[str, Any]:
+    """Return the total of each period, quarter and half-year, with its `class` if it has one."""
+    card = result.card
+    periods: dict[str, Any] = {
         name: None if total is None else {"total": to_plain_data(total.exact), **_ends(total)}
         for name, total in card.periods.items()
     }
+    for term, class_id in classes_by_term(result.bloc, card.stage, card.unit):
+        if periods.get(term.name) is not None:
+            periods[term.name]["class"] = class_id
+    return periods
 
 
 def _subtotals(card: Scorecard) -> dict[str, Any]:
@@ -175,6 +191,7 @@ def conclusions_data(conclusions: Conclusions) -> dict[str, Any]:
         "covenant": standings.covenant.id,
         "edition": standings.covenant.edition,
         "stage": standings.stage,
+        **_period(standings),
         "illustrative": standings.bloc.illustrative or policy.year.illustrative,
         "decisions": [_verdict(verdict) for verdict in _not_refused(conclusions)],
         "classes": dict(conclusions.classes),

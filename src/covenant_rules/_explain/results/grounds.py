@@ -100,10 +100,12 @@ class Grounds:
 
     Attributes:
         is_personal: whether the paper is one person's, who may learn nothing of a colleague's rating.
+        of_people: whether the units are people.
     """
 
     conclusions: Conclusions
     is_personal: bool = False
+    of_people: bool = False
 
     @cached_property
     def names(self) -> Mapping[str, Text]:
@@ -438,6 +440,8 @@ class Grounds:
 
     def titled(self, fragment: Fragment) -> Text:
         """Return a fragment as text with names and titles in place of ids."""
+        if self.of_people and isinstance(fragment, Phrase) and fragment.key == "awards.full":
+            fragment = evolve(fragment, key="awards.full_people")
         return self._wording.text(fragment)
 
     def reasons(self, verdict: Verdict) -> list[Reason]:

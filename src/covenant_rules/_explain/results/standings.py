@@ -10,6 +10,7 @@ from itertools import product
 from typing import TYPE_CHECKING
 
 from covenant_rules._common.language import Language, Text, say, word
+from covenant_rules._common.stages import FINAL, stage_key
 from covenant_rules._engine.compiled.printed_numbers import format_points, printed_points
 from covenant_rules._engine.compiled.switches import id_at_period
 from covenant_rules._engine.compiled.titles import (
@@ -20,6 +21,7 @@ from covenant_rules._engine.compiled.titles import (
 )
 from covenant_rules._engine.formula.interval import Interval
 from covenant_rules._engine.scoring.evidence import evidence_of
+from covenant_rules._engine.scoring.periods import scored_term
 from covenant_rules._engine.scoring.scorecard import Scorecard, Status
 from covenant_rules._engine.scoring.standing import Standings
 from covenant_rules._explain.account.awaited import awaited_data_notes
@@ -67,15 +69,25 @@ def total_text(card: Scorecard, rounding: Rounding, language: Language) -> str:
     return interval_text(card.total, rounding, language)
 
 
-def standings_notes(standings: Standings, *, with_advice: bool = False) -> Iterator[Text]:
+def period_for_stage(standings: Standings, language: Language) -> str:
+    """Return the title of a period with classes, which its headings give in place of the stage "final"; else ""."""
+    term = scored_term(standings.covenant)
+    is_decided = standings.bloc.awards is not None and stage_key(standings.stage) == FINAL
+    return term.title.in_(language) if term is not None and is_decided else ""
+
+
+def standings_notes(
+    standings: Standings, *, with_advice: bool = False, of_people: bool = False
+) -> Iterator[Text]:
     """Yield the notes under the standings: stated points, shared ranks, what is missing, vetoes and broken ties.
 
     *with_advice* is for a screen. It adds what to do about the files, which no signed paper should say.
+    *of_people* says that the units are people.
     """
     stated = dict.fromkeys(node for result in standings for node in result.card.stated)
     if stated:
         yield entered_points_note(standings, stated)
-    yield from _shared_ranks(standings)
+    yield from _shared_ranks(standings, of_people=of_people)
     # If very many units lack figures, one note counts them. Otherwise a paper names the missing figures,
     # and a screen gives a line to each unit, in the loop below.
     pending = sum(result.status is Status.PENDING for result in standings)
@@ -123,7 +135,7 @@ def agreed_points_notes(standings: Standings, language: Language) -> Iterator[st
             yield say("standings.agreed", language, result.title, "; ".join(decisions))
 
 
-def _shared_ranks(standings: Standings) -> Iterator[Text]:
+def _shared_ranks(standings: Standings, *, of_people: bool) -> Iterator[Text]:
     """Yield "Rank 2 is shared by 2 units: A, B" for each tie; a large bloc only gets a note on the sign "="."""
     ties = {
         (result.card.bloc, result.rank): result.position.tied
@@ -135,7 +147,9 @@ def _shared_ranks(standings: Standings) -> Iterator[Text]:
         return
     for (_, rank), units in ties.items():
         names = Text.joined(", ", (standings[unit].title for unit in units))
-        yield word("standings.tied").filled(rank, len(units), names)
+        yield word("standings.tied_people" if of_people else "standings.tied").filled(
+            rank, len(units), names
+        )
 
 
 def _count_missing(card: Scorecard) -> int:

@@ -27,7 +27,7 @@ from covenant_rules._load.definition import definition
 from covenant_rules._load.links.movements import ended_movements
 from covenant_rules._load.links.structuring import LAST_YEAR, YEAR
 from covenant_rules._load.links.succession import abbreviated_list
-from covenant_rules._load.next_values import dated_edition
+from covenant_rules._load.next_values import dated_edition, lists_at_the_end
 
 Parts = Mapping[str, Any]
 
@@ -86,10 +86,23 @@ def _kept(bloc: Bloc, new: Parts) -> dict[str, list[str]]:
         for registration in bloc.registrations
         if _keeps_target(new_units.get(registration.unit, {}), registration.slots)
     ]
+    topics["dated_lists"] = _dated_lists(bloc)
     # Each ballot keeps its number of members.
     topics["members"] = [ballot["id"] for ballot in (new["awards"] or {}).get("ballots", ())]
     topics["dated_titles"] = list(dict.fromkeys(_dated_titles(new, bloc)))
     return topics
+
+
+def _dated_lists(bloc: Bloc) -> list[str]:
+    """Return the keys of the groups and lists of staff that held for only some periods, such as `leaders@q3..q4`."""
+    old = definition(bloc)
+    facts = (old["awards"] or {}).get("facts") or {}
+    sources = (old.get("links") or {}).get("sources", {}).values()
+    tables = [facts.get("groups", {}), *(source.get("match", {}) for source in sources)]
+    carried = [lists_at_the_end(table, bloc.covenant) for table in tables]
+    return [
+        key for table, kept in zip(tables, carried, strict=True) for key in table if key not in kept
+    ]
 
 
 def _units(parts: Parts) -> list[Parts]:

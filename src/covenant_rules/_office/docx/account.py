@@ -7,6 +7,7 @@ from covenant_rules._engine.compiled.printed_numbers import format_points
 from covenant_rules._engine.compiled.titles import printed_number
 from covenant_rules._explain.account.sums import RowKind
 from covenant_rules._explain.results.standings import total_text
+from covenant_rules._load.office import Body
 from covenant_rules._office.docx.tables import Row, number_width, table
 from covenant_rules._office.docx.year import Year
 from covenant_rules._office.narrative.letterhead import text_or
@@ -44,7 +45,9 @@ def write_account(year: Year, unit: str) -> bytes:
         name=year.names[unit],
         account=table(heads, rows, widths, alignments="clrr", together=False, signed=True),
         rating=policy.title(class_id).in_(language) if policy and class_id else "",
-        reasons=[] if awaits_year_end else year.own_reasons(unit),
+        reasons=[]
+        if awaits_year_end
+        else year.own_reasons(unit, is_personal=year.body is Body.STAFF),
         representative=text_or(year.member(unit).name, "", language),
         total="—" if awaits_year_end else total_text(result.card, rounding, language),
         rank=result.rank or "",

@@ -44,7 +44,7 @@ from covenant_rules._engine.compiled.unscored import is_for_information, scored_
 from covenant_rules._engine.formula.quantity import Quantity, Unit
 from covenant_rules._engine.model.caps import MEASURE_TIE_BREAKERS, NO_LIMITS
 from covenant_rules._engine.model.conditions import Marked, Measured
-from covenant_rules._engine.model.policy import conditions_of
+from covenant_rules._engine.model.policy import conditions_of, with_terms
 from covenant_rules._engine.model.terms import (
     ALWAYS,
     Combine,
@@ -153,7 +153,8 @@ class _GeneralTerms:
     def conditions(self) -> list[Measured | Marked]:
         """The simple conditions of classes and awards: on a number such as the rank, or on a yes or no."""
         policy = self.year.standings.bloc.awards
-        conditions = conditions_of(policy) if policy else ()
+        policies = with_terms(policy) if policy else ()
+        conditions = (condition for rules in policies for condition in conditions_of(rules))
         return [condition for condition in conditions if isinstance(condition, Measured | Marked)]
 
     def say(self, key: str, *values: object) -> str:
@@ -521,7 +522,15 @@ class _GeneralTerms:
         policy = self.year.standings.bloc.awards
         # The stated conditions, and what each class requires by its own terms.
         conditions = (
-            [*self.conditions, *(condition for rule in policy.classes for condition in rule.asks)]
+            [
+                *self.conditions,
+                *(
+                    condition
+                    for rules in with_terms(policy)
+                    for rule in rules.classes
+                    for condition in rule.asks
+                ),
+            ]
             if policy
             else []
         )

@@ -19,6 +19,7 @@ from covenant_rules._engine.compiled.printed_numbers import format_band, format_
 from covenant_rules._engine.compiled.titles import item_title, measure_title, title_with_period
 from covenant_rules._engine.formula.quantity import ANY
 from covenant_rules._engine.model import links as shapes
+from covenant_rules._load.links.dated_match import spans_of
 from covenant_rules._load.links.group_names import group_names
 from covenant_rules._load.links.structuring import ALL_UNITS, EACH_PERIOD
 from covenant_rules._office.docx.year import Year
@@ -127,10 +128,14 @@ class _LinkedTerms:
         names_in_source = dict(self.year.names)  # without an extract, the source is this year
         if extract is not None:
             names_in_source = {unit: title.in_(language) for unit, title in extract.units.items()}
+        spans = spans_of(self.shape.sources[source], self.year.standings.covenant, self.year.names)
         for unit, ids in self.shape.sources[source].match.items():
             if ids == ALL_UNITS:
                 counterparts = self.say("all")
             else:
                 counterparts = ", ".join(names_in_source.get(other, other) for other in ids)
             name = self.year.names.get(unit) or names_in_source.get(unit, unit)
+            if unit in spans:  # a list for some periods: "An Bình, July – December"
+                leader = self.year.names[unit.rpartition("@")[0]]
+                name = f"{leader}, {spans[unit].title.in_(language)}"
             yield f"{name} ({counterparts or self.say('none')})"

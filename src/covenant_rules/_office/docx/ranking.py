@@ -52,7 +52,11 @@ def ranking_values(year: Year, more_notes: Iterable[str] = ()) -> dict[str, obje
     points = ranking_table(year.standings)
     remarks = [*_column_notes(year, points), *_rescaled_contents(year)]
     remarks += [
-        note.in_(year.language) for note in (*points.sign_notes(), *standings_notes(year.standings))
+        note.in_(year.language)
+        for note in (
+            *points.sign_notes(),
+            *standings_notes(year.standings, of_people=year.body is Body.STAFF),
+        )
     ]
     return {"rankings": rankings, "notes": [*remarks, *more_notes]}
 

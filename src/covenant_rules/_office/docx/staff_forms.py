@@ -7,6 +7,7 @@ The tables of points are made for this one person, so each series has a single c
 
 from __future__ import annotations
 
+from collections import defaultdict
 from fractions import Fraction
 from typing import TYPE_CHECKING
 
@@ -15,6 +16,7 @@ from attrs import evolve
 from covenant_rules._common.language import say
 from covenant_rules._common.memo import once_per_value
 from covenant_rules._common.stages import SELF
+from covenant_rules._engine.awards.term_outcomes import classes_by_term
 from covenant_rules._engine.compiled.bloc import Bloc
 from covenant_rules._engine.compiled.printed_numbers import (
     format_number,
@@ -83,6 +85,14 @@ def _month_rows(year: Year, unit: str) -> list[Row]:
     periods = card.filled.periods
     report = evidence_of(year.standings.bloc, card.stage).of(unit).report
     is_weighted = len({period.weight for period in periods}) > 1
+    # A quarter's class stands beside its last month.
+    classes = defaultdict[str, list[str]](list)
+    for term, name in classes_by_term(year.standings.bloc, card.stage, unit):
+        title = term.class_title(name).in_(language)
+        is_one_row = len(term.periods) == 1
+        classes[term.periods[-1]].append(
+            title if is_one_row else f"{term.title.in_(language)}: {title}"
+        )
     rows = []
     # The mean is also worked out from the printed points, to see whether a reader would get the same.
     weighted_points = []
@@ -95,7 +105,8 @@ def _month_rows(year: Year, unit: str) -> list[Row]:
             note = say("standings.status_pending", language)
         else:
             weight = format_number(period.weight, language, exactly=True)
-            note = year.say("weight", weight) if is_weighted else ""
+            notes = [year.say("weight", weight)] if is_weighted else []
+            note = "; ".join([*notes, *classes[period.id]])
             printed = printed_points(points, card.filled.rounding)
             weighted_points.append(printed * Interval.point(period.weight))
             weights += period.weight

@@ -9,6 +9,8 @@ from collections.abc import Iterable, Iterator
 from fractions import Fraction
 from itertools import combinations
 
+from attrs import evolve
+
 from covenant_rules._common.language import say, word
 from covenant_rules._engine.awards.conclude import rules_in_decision_order
 from covenant_rules._engine.compiled.covenant import Effect
@@ -23,6 +25,13 @@ from covenant_rules._load.links.group_names import group_names
 from covenant_rules._load.office import Body
 from covenant_rules._office.docx.general_terms import day_text, general_terms, total_name
 from covenant_rules._office.docx.linked_terms import linked_terms
+from covenant_rules._office.docx.period_terms import (
+    changed_groups,
+    how_terms_count,
+    span_of,
+    terms_by_entry,
+    vetoes_of_a_period,
+)
 from covenant_rules._office.docx.year import Year
 
 
@@ -69,6 +78,7 @@ def _policy_terms(year: Year, policy: Policy) -> Iterator[Iterable[str]]:
         bloc_noun=year.kind if year.bloc else "",
         has_bonus=Effect.BONUS in year.effects,
     )
+    yield from _terms_of_periods(year, terms)
     yield _procedure(year, terms)
     yield from map(terms.veto, policy.vetoes)
     if policy.vetoes or Effect.VETO in year.effects:
@@ -85,6 +95,29 @@ def _policy_terms(year: Year, policy: Policy) -> Iterator[Iterable[str]]:
         names = [year.names[who] for who in members if who in year.names]
         if names:
             yield [terms.sentence("group", group, "; ".join(names))]
+    yield from changed_groups(terms, year.names)
+
+
+def _terms_of_periods(year: Year, of_year: PolicyTerms) -> Iterator[Iterable[str]]:
+    """Yield the paragraphs on the classes of months or quarters. Each names its periods, to tell it from the year's."""
+    for classed in terms_by_entry(of_year.policy):
+        policy = classed[0].policy
+        terms = evolve(of_year, policy=policy)
+        span = span_of(classed, year.standings.covenant.period_ids, year.language)
+        has_vetoes = bool(policy.vetoes) or Effect.VETO in year.effects
+        paragraphs = [
+            [terms.sentence("term_classed"), *_procedure(year, terms)],
+            *map(terms.veto, policy.vetoes),
+            *([vetoes_of_a_period(terms)] if has_vetoes else []),
+            *map(terms.unclassified, policy.unclassified),
+            *map(terms.decision, policy.classes),
+            *map(terms.definition, policy.conditions),
+        ]
+        for first, *others in paragraphs:
+            yield [terms.sentence("in_terms", span, first), *others]
+    yield how_terms_count(of_year)
+    if of_year.policy.terms and of_year.policy.decisions:
+        yield [of_year.sentence("rules_of_year")]
 
 
 def _departures(terms: PolicyTerms) -> Iterator[list[str]]:

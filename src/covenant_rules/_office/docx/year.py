@@ -26,7 +26,7 @@ from covenant_rules._explain.account.mid_year import mid_year_notice, title_at_s
 from covenant_rules._explain.results.awards import Explanations, is_illustrative, share_remark
 from covenant_rules._explain.results.grounds import Grounds
 from covenant_rules._explain.results.passed_over import PassedOver
-from covenant_rules._explain.results.standings import check_code, total_text
+from covenant_rules._explain.results.standings import check_code, period_for_stage, total_text
 from covenant_rules._explain.results.tables import MAX_ACCOUNTS, sort_best_first, standings_by_bloc
 from covenant_rules._explain.rules.methods import Method, span_text
 from covenant_rules._load.links.movements import began_before, is_running
@@ -151,12 +151,16 @@ class Year:
     def years(self) -> str:
         """The calendar years of the covenant, such as "2026" or "2025–2026"; "" where it names none.
 
-        They come from its dates, or else from its edition or its title.
+        They come from its dates, or else from its edition or its title, or else from its periods.
         """
         covenant = self.standings.covenant
         dated = [str(day.year) for day in (covenant.year.first, covenant.year.last) if day]
         named = _YEARS.findall(covenant.edition) or _YEARS.findall(covenant.title.vi)
-        years = "–".join(dict.fromkeys(dated or named))
+        days = (
+            day for period in covenant.periods for day in (period.valid.first, period.valid.last)
+        )
+        of_periods = sorted(str(day.year) for day in days if day)
+        years = "–".join(dict.fromkeys(dated or named or of_periods[:1] + of_periods[-1:]))
         if self.language == "vi" and "–" in years and "năm học" in covenant.title.vi.lower():
             return f"học {years}"  # "năm học" is a school year, and templates have the "năm"
         return years
@@ -539,6 +543,7 @@ class Year:
             "title_with_year": self.title,
             "year": self.years or "………",
             "stage": self.stage,
+            "period": period_for_stage(standings, self.language),
             "interim": self.is_interim,
             "half_year": is_half_year_of_bloc(standings),
             "ranked": not self.is_review,

@@ -30,6 +30,7 @@ from covenant_rules._explain.results.grounds import Grounds
 from covenant_rules._explain.results.standings import (
     check_code,
     entered_points_note,
+    period_for_stage,
     standings_notes,
 )
 from covenant_rules._explain.results.tables import (
@@ -110,8 +111,10 @@ class _Writer:
         return say(f"papers.{key}", self.language, *values)
 
     def _title_with_stage(self) -> str:
-        stage = self._say("stage", stage_name(self.standings.stage))
-        return f"{self.standings.covenant.title.in_(self.language)}, {stage}"
+        title = self.standings.covenant.title.in_(self.language)
+        if period_for_stage(self.standings, self.language):  # the title ends with the period
+            return title
+        return f"{title}, {self._say('stage', stage_name(self.standings.stage))}"
 
     def _heads(self, **widths: int) -> list[tuple[str, int]]:
         """Return the heads of some columns, which are given by their keys in the catalogue."""
@@ -137,7 +140,9 @@ class _Writer:
         titles = (self._say("heading"), self._title_with_stage())
         table = self._table_with_unit_rows(name, titles, standings, points, heading)
         notice = mid_year_notice(standings.stage, themed=standings.covenant.themed)
-        for note in filter(None, (*points.legend(), *standings_notes(standings), notice)):
+        for note in filter(
+            None, (*points.legend(), *standings_notes(standings, of_people=self.is_staff), notice)
+        ):
             table.add_note(note.in_(self.language))
         self._finish(table)
 
@@ -258,7 +263,7 @@ class _Writer:
         To stay short, that of a large bloc leaves out the refusals and all reasons.
         """
         language = self.language
-        grounds = Grounds(conclusions)
+        grounds = Grounds(conclusions, of_people=self.is_staff)
         elections = {award.id for award in conclusions.policy.awards if award.elected}
         subtitle = title_at_stage(self.standings.covenant.title, self.standings.stage)
         titles = (self._say("awards_heading"), subtitle.in_(language))
@@ -286,7 +291,10 @@ class _Writer:
         """Return a line for each reason of a decision, after a sign for whether it holds."""
         # A class below the unit's own is no failure. It keeps its row, since programs find a decision by that.
         if grounds.is_below_own_class(verdict):
-            return say("awards.class_above", self.language)
+            return say(
+                "awards.class_above_person" if self.is_staff else "awards.class_above",
+                self.language,
+            )
         return "\n".join(
             f"{SIGNS[reason.state]} {grounds.obstacle(reason).in_(self.language)}"
             for reason in grounds.reasons(verdict)
