@@ -5,9 +5,11 @@ it returns every outcome that the meeting could choose. Where a decision waits f
 ballot that is not held yet, it returns some of the possible outcomes, and notes the decision under `waiting`.
 """
 
+from collections.abc import Mapping
 from fractions import Fraction
 from graphlib import CycleError, TopologicalSorter
-from itertools import combinations, islice, product
+from itertools import combinations, groupby, islice, product
+from types import MappingProxyType
 from typing import NamedTuple
 
 from tests.differential.independent import rounded, within
@@ -27,6 +29,7 @@ class Unit(NamedTuple):
     """A scored unit. *key* is its total and then its tie-breakers, the higher the better; None if it is not ranked.
 
     *numbers* holds what conditions compare, such as `("points", "")` for the total or `("percent", "1.1")`.
+    *classes* has its class, or None, in each month or quarter that counts for it. `periods` asks for those *counted*.
     """
 
     bloc: str | None
@@ -34,6 +37,8 @@ class Unit(NamedTuple):
     numbers: dict
     is_vetoed: bool = False
     exempt_from: tuple = ()
+    classes: Mapping = MappingProxyType({})
+    counted: tuple = ()
 
 
 class Outcome(NamedTuple):
@@ -93,6 +98,17 @@ def reaches(limit, part, whole):
 
 def as_list(names):
     return names if isinstance(names, list) else [names]
+
+
+def has_in_periods(unit, asked):
+    """Say whether the count, the share or the longest run of the terms with some classes lies in the *asked* band."""
+    terms = [term for term in asked.get("among", unit.counted) if term in unit.classes]
+    marks = [unit.classes[term] in as_list(asked["class"]) for term in terms]
+    if "percent" in asked:
+        return bool(marks) and within(asked["percent"], Fraction(100 * sum(marks), len(marks)))
+    if "running" in asked:
+        return within(asked["running"], max((len(list(run)) for mark, run in groupby(marks) if mark), default=0))
+    return within(asked["count"], sum(marks))
 
 
 def quota_of(rule):
@@ -263,6 +279,8 @@ class Meeting:
                     if (entry["unit"], entry["award"]) == (who, value["award"]) and entry["year"] >= first
                 }
                 return len(years) >= (value.get("running") or value.get("times", 1))
+            case "periods":
+                return has_in_periods(self.units[unit], value)
             case "rank":
                 rank = rank_of(unit, self.units, self.method, self.gone(award, ["move_up"]))
                 return rank is not None and within(str(value), rank)
