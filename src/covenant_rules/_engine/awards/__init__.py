@@ -7,6 +7,9 @@ Start at `conclude.py`, which decides each class and award in four steps:
 3. `selection.py` fills those places.
 4. `reasons.py` gives each unit or person a verdict with its reasons.
 
+A month or quarter with rules of its own, a *term*, is decided in the same way. `term_outcomes.py` notes its classes,
+`decided_terms.py` fetches them, and `in_periods.py` counts them for the year.
+
 `surprises.py` warns of outcomes that a bloc seldom means. `words.py` turns a condition into a phrase, and
 `_explain/awards/` makes the sentences of papers from such phrases.
 

@@ -166,13 +166,19 @@ def _who_is_in_band(
     facts: Facts, condition: Measured, award: str, everybody: AbstractSet[str]
 ) -> Truth:
     """Return whose number lies in the band of *condition*; a range that reaches beyond it is only possible."""
-    values = facts.column(condition, award)
-    possible = {who for who in values.keys() & everybody if condition.band.meets(values[who])}
-    with_range = [who for who in possible if values[who].exact is None]
-    may_miss = {
-        who for beyond in outside(condition.band) for who in with_range if beyond.meets(values[who])
-    }
-    return Truth(possible - may_miss, possible, partial(facts.measured, condition, award))
+    if (condition, award) not in facts.in_band:
+        values = facts.column(condition, award)
+        meeting = frozenset(who for who, value in values.items() if condition.band.meets(value))
+        with_range = [who for who in meeting if values[who].exact is None]
+        may_miss = {
+            who
+            for beyond in outside(condition.band)
+            for who in with_range
+            if beyond.meets(values[who])
+        }
+        facts.in_band[condition, award] = (meeting - may_miss, meeting)
+    sure, possible = facts.in_band[condition, award]
+    return Truth(sure & everybody, possible & everybody, partial(facts.measured, condition, award))
 
 
 def _who_has_fact(facts: Facts, condition: Marked, everybody: AbstractSet[str]) -> Truth:

@@ -74,6 +74,7 @@ class Facts:
     Attributes:
         units: the unit of every unit and person; a unit is its own.
         recorded: what is on record, by its sort and by whom it is about.
+        in_band: who surely and who possibly meets each condition on a number, by that and the award. Copies share it.
     """
 
     policy: Policy
@@ -81,6 +82,7 @@ class Facts:
     units: Mapping[str, str]
     numbers: Numbers
     recorded: dict[str, dict[str, tuple[Fact, ...]]] = field(factory=dict)
+    in_band: dict[tuple[Measured, str], tuple[frozenset[str], frozenset[str]]] = field(factory=dict)
 
     @classmethod
     def of(cls, policy: Policy, standings: Standings) -> Facts:

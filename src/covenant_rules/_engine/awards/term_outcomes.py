@@ -1,32 +1,35 @@
-"""Decide one term of a year, and tell which classes each unit may still get in it."""
+"""Which classes each unit may still get in a month or quarter that has been decided."""
 
 from __future__ import annotations
 
 from collections import defaultdict
 from collections.abc import Iterator, Mapping
 from collections.abc import Set as AbstractSet
+from typing import cast
 
-from covenant_rules._common.memo import once_per_value
-from covenant_rules._engine.awards.conclude import decide_rules
+from covenant_rules._common.memo import memo_of
 from covenant_rules._engine.awards.evaluate import DECIDED, VETOED, Evaluator, entry_condition
 from covenant_rules._engine.awards.in_periods import Outcome
-from covenant_rules._engine.compiled.bloc import Bloc
 from covenant_rules._engine.formula.table import Band
 from covenant_rules._engine.model.conditions import ANY, AllOf, Marked, Measured, Not
-from covenant_rules._engine.model.policy import ClassedTerm, Policy
-from covenant_rules._engine.scoring.score import score
+from covenant_rules._engine.model.policy import Policy
+from covenant_rules._engine.scoring.standing import Standings
 
 
-@once_per_value
-def outcomes_in(bloc: Bloc, stage: str, term: str) -> Mapping[str, Outcome]:
-    """Return the classes that each unit may get in a *term* with rules; None among them stands for no class.
+def noted_outcomes(standings: Standings) -> dict[frozenset[str], Mapping[str, Outcome]]:
+    """Return where the outcomes of a term's *standings* are kept, by the corrections that a replay has undone."""
+    return cast(
+        "dict[frozenset[str], Mapping[str, Outcome]]",
+        memo_of(standings).setdefault(noted_outcomes, {}),
+    )
+
+
+def outcomes_of(evaluator: Evaluator) -> Mapping[str, Outcome]:
+    """Return the classes that each unit may get, once *evaluator* has decided a term; None stands for no class.
 
     Units for which the term does not count are left out.
     """
-    standings = score(bloc, stage=stage, period=term)
-    policy = standings.bloc.awards
-    assert policy is not None  # only terms with rules are counted
-    evaluator, _, _ = decide_rules(standings, policy)
+    policy = evaluator.facts.policy
     given: dict[str, Outcome] = {}
     undecided = defaultdict[str, set[str | None]](set)
     for rule in policy.classes:
@@ -43,14 +46,6 @@ def outcomes_in(bloc: Bloc, stage: str, term: str) -> Mapping[str, Outcome]:
         for unit in evaluator.facts.entrants(people=False)
         if unit not in absent
     }
-
-
-def classes_by_term(bloc: Bloc, stage: str, unit: str) -> Iterator[tuple[ClassedTerm, str]]:
-    """Yield each term inside the time of *bloc* in which *unit* has a class for certain, with that class."""
-    for term in bloc.awards.terms if bloc.awards else ():
-        outcome = outcomes_in(bloc, stage, term.name).get(unit, ())
-        if len(outcome) == 1:
-            yield from ((term, name) for name in outcome if name is not None)
 
 
 def _ways_to_no_class(evaluator: Evaluator) -> Iterator[AbstractSet[str]]:

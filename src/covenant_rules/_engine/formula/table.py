@@ -84,7 +84,9 @@ class Band:
 
     @staticmethod
     def _reaches(lower: Fraction, upper: Fraction, limit_included: bool) -> bool:  # noqa: FBT001
-        return lower < upper or (limit_included and lower == upper)
+        # Every unit is held against every class, and integers compare several times faster than fractions.
+        gap = upper.numerator * lower.denominator - lower.numerator * upper.denominator
+        return gap > 0 or (limit_included and gap == 0)
 
     def written(self, limit: Callable[[Fraction], str]) -> str:
         """Return the band as `parse` reads it, its limits as *limit* writes them; nothing for no limit."""

@@ -413,7 +413,7 @@ def _classes_of_terms(ledger: Ledger) -> dict[Term, Text]:
     bloc, card = ledger.bloc, ledger.card
     if bloc.awards is None or not bloc.awards.terms or ledger._is_trial:  # noqa: SLF001  (Ledger is public, this is not)
         return {}
-    from covenant_rules._engine.awards.term_outcomes import classes_by_term  # noqa: PLC0415  (most accounts need no classes)
+    from covenant_rules._engine.awards.decided_terms import classes_by_term  # noqa: PLC0415  (most accounts need no classes)
 
     return {
         Term(term.name, term.title, term.periods): term.class_title(name)

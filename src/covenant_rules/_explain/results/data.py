@@ -17,9 +17,9 @@ from covenant_rules._common.diagnostics import Diagnostic
 from covenant_rules._common.language import Language, Text, exact_text
 from covenant_rules._common.progress import track_progress
 from covenant_rules._engine.awards.conclude import Conclusions, conclude
+from covenant_rules._engine.awards.decided_terms import classes_by_term
 from covenant_rules._engine.awards.evaluate import State
 from covenant_rules._engine.awards.reasons import Verdict
-from covenant_rules._engine.awards.term_outcomes import classes_by_term
 from covenant_rules._engine.formula.interval import Interval
 from covenant_rules._engine.scoring.periods import scored_term
 from covenant_rules._engine.scoring.scorecard import STATUSES_WITH_KNOWN_TOTAL, Earned, Scorecard

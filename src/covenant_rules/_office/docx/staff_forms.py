@@ -16,7 +16,7 @@ from attrs import evolve
 from covenant_rules._common.language import say
 from covenant_rules._common.memo import once_per_value
 from covenant_rules._common.stages import SELF
-from covenant_rules._engine.awards.term_outcomes import classes_by_term
+from covenant_rules._engine.awards.decided_terms import classes_by_term
 from covenant_rules._engine.compiled.bloc import Bloc
 from covenant_rules._engine.compiled.printed_numbers import (
     format_number,
