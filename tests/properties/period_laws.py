@@ -218,6 +218,7 @@ def the_year_is_the_mean_of_the_printed_periods(year, _tape):
     }
     weights = {period["id"]: period["weight"] for period in year.periods}
     of_year = cr.score(bloc)
+    is_accepted = not opened(year.load).refusals
     for term in (*QUARTERS, None):
         means = {}
         for name in year.people:
@@ -225,7 +226,7 @@ def the_year_is_the_mean_of_the_printed_periods(year, _tape):
                 mean = sum(printed[month][name] * weights[month] for month in months) / sum(map(weights.get, months))
                 means[name] = rounded(mean, year.rounding["decimals"], year.rounding["mode"])
         totals = totals_of(cr.score(bloc, period=term))
-        if not opened(year.load).refusals:
+        if is_accepted:
             scores = pl.DataFrame(cr.score(bloc, frame, period=term))
             assert {name: Fraction(total) for name, total in scores["unit", "total"].drop_nulls().rows()} == totals
         if term is None:  # points for the whole year are meant to change just that
@@ -242,7 +243,8 @@ def the_year_is_the_mean_of_the_printed_periods(year, _tape):
 
 def a_record_agrees_with_those_inside_it(year, tape):
     """Law 6: a term is recorded just if the last record of each term inside it holds. From short to long, all can be."""
-    year = evolve(year, for_the_year=())
+    # A correction may get a decided class refused (E681), or the year's points (E543), and then nothing is recorded.
+    year = evolve(year, for_the_year=(), facts=year.facts | {"decided": []})
     quarter = tape.of(list(QUARTERS))
     first, second = QUARTERS[quarter][:2]
     signed = {}  # the results in the last record of each term
@@ -298,7 +300,7 @@ def without_the_new_keys_nothing_changes(year, tape):
         assert not conclusions.verdicts
 
     if not opened(plain.load).refusals:
-        record = json.loads(cr.record(plain.load()))
+        record = json.loads(cr.record(plain.load()))["parts"]
         assert "signed" not in record
         assert record["decision"].keys() == {"stage"}
     unread = [{"classes": years.draw_classes(tape, counts=False)}]

@@ -100,6 +100,8 @@ def _simplest_unit_missing_all(
     a veto, and must miss a condition of each class in *requirements*. Of those units, the one with the shortest
     description is taken, since the warning prints it.
     """
+    if not all(requirements):  # some class asks for nothing, as the lowest usually does
+        return None
     simplest = None
     fewest_variables = 0
     for values in product(*samples.values()):
