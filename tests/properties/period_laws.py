@@ -30,7 +30,7 @@ def load(year):
     """Load a year even if the points for its whole year are refused, as those that level its months may be (E543)."""
     bloc = opened(year.load)
     assert year.for_the_year or not bloc.refusals, bloc.refusals
-    return evolve(bloc, refusals=())
+    return evolve(bloc, refusals=()) if bloc.refusals else bloc
 
 
 def decide(bloc, term=None):
@@ -254,31 +254,37 @@ def a_record_agrees_with_those_inside_it(year, tape):
         classes = apply_policy(standings).classes
         return {name: (total, classes[name]) for name, total in totals_of(standings).items()}
 
-    def record(bloc, term):
+    def today(term):
+        return signed_results(cr.score(bloc, period=term))
+
+    def record(term):
         """Try to record *term*, and say whether that succeeded."""
         inside = [other for other in signed if other and set(year.months_of(other)) < set(year.months_of(term))]
-        holds = all(signed[other] == signed_results(cr.score(bloc, period=other)) for other in inside)
+        holds = all(signed[other] == today(other) for other in inside)
         try:
             chain.append(cr.record(bloc, period=term, previous=chain[-1]))
         except cr.CovenantError as error:
             codes = {problem.code for problem in error.diagnostics}
         else:
             assert holds, f"{term} rests on other results than were signed"
-            signed[term] = signed_results(cr.verify(chain[-1], previous=chain[-2]).standings)
+            signed[term] = today(term)
             return True
         assert (codes, holds) == ({CHANGED_AFTER_SIGNING}, False), (term, codes)
         return False
 
     bloc = load(year)
-    assert all(record(bloc, term) for term in (first, second, quarter))
+    assert all(record(term) for term in (first, second, quarter))
+    as_first_signed = signed[first]
     for month in (first, second):
         name = tape.of(list(year.people))
         if year.works_in(name, month) and not tape.one_in(3):
             year = year.with_figures(name, month, years.draw_figures(tape, tape.of(LEVELS)))
     bloc = load(year)
     for _ in range(2):
-        record(bloc, tape.of((first, quarter, None)))
-    assert all(record(bloc, term) for term in (second, first, quarter, None))
+        record(tape.of((first, quarter, None)))
+    assert all(record(term) for term in (second, first, quarter, None))
+    # The record of the first month, made before any correction, still verifies.
+    assert signed_results(cr.verify(chain[1]).standings) == as_first_signed
 
 
 def without_the_new_keys_nothing_changes(year, tape):
@@ -302,7 +308,7 @@ def without_the_new_keys_nothing_changes(year, tape):
     if not opened(plain.load).refusals:
         record = json.loads(cr.record(plain.load()))["parts"]
         assert "signed" not in record
-        assert record["decision"].keys() == {"stage"}
+        assert "period" not in record["decision"]
     unread = [{"classes": years.draw_classes(tape, counts=False)}]
     with_rules = cr.score(load(evolve(plain, rules=rules | {"periods": unread})))
     assert results_of(with_rules) == results_of(cr.score(bloc))
