@@ -42,6 +42,12 @@ def test_routes_agree(route, year, tape):
     invariants.routes_agree(Run(year), tape, route)
 
 
+@pytest.mark.parametrize("seed", range(examples(400) // 16 + 1))
+def test_a_year_that_is_decided_by_period(seed):
+    names = [check.__name__ for check in invariants.INVARIANTS]
+    assert [(name, error) for name, _, error in campaign.check_seed(seed, names, by_period=True)] == []
+
+
 @pytest.mark.parametrize(("key", "route"), [("juror", "form"), ("posts", "workbook")])
 def test_rare_features_go_by_their_hardest_route(key, route, tmp_path):
     year = next(year for year in map(year_of, range(1000)) if repr(key) in str(year.covenant))

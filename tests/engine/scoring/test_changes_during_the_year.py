@@ -1,0 +1,257 @@
+"""A table that changes, points for the whole year and a merger leave the earlier quarters as they were."""
+
+import io
+from datetime import date
+from fractions import Fraction
+
+import docx
+import polars as pl
+import pytest
+
+import covenant_rules as cr
+from covenant_rules import model as m
+from covenant_rules._office.cli import run
+
+QUARTERS = ("q1", "q2", "q3", "q4")
+OLD, NEW = m.Dates(last=date(2026, 3, 31)), m.Dates(first=date(2026, 4, 1))
+YEAR = {"periods": m.periods_of(2026, "quarter"), "year": m.Dates(date(2026, 1, 1), date(2026, 12, 31))}
+
+
+def mark(name, points, **keys):
+    return m.Criterion(name, name.title(), points, graded=0.5, **keys)
+
+
+def amended(**terms):
+    """Conduct and work have 30 and 70 points in the first quarter, and 40 and 60 from the second on."""
+    conduct = m.Content("1", "Conduct", 40, [mark("conduct", 30, valid=OLD), mark("manner", 40, valid=NEW)])
+    work = m.Content("2", "Work", 70, [mark("work", 70, valid=OLD), mark("tasks", 60, valid=NEW)])
+    return cr.covenant_of("Staff 2026", [conduct, work], **YEAR, **terms)
+
+
+def amended_rows(unit="lan", tasks=54, quarters=QUARTERS):
+    figures = {"q1": {"conduct": 28, "work": 70}}
+    return [{"unit": unit, "period": each, **figures.get(each, {"manner": 36, "tasks": tasks})} for each in quarters]
+
+
+def classes(*when):
+    passed = m.ClassRule("passed", "Passed", ">= 50", when=when, otherwise="next" if when else None)
+    return [passed, m.ClassRule("failed", "Failed", "< 50")]
+
+
+def by_quarter(*when):
+    return m.Awards(compare="rounded", classes=classes(*when), periods=[m.PeriodRules(classes(*when))])
+
+
+def totals(bloc, unit="lan"):
+    return [cr.score(bloc, period=period)[unit].total for period in (*QUARTERS, None)]
+
+
+def refusal(*arguments, **keywords):
+    with pytest.raises(cr.CovenantError) as caught:
+        cr.load(*arguments, **keywords)
+    return [problem.code for problem in caught.value.diagnostics if problem.code.startswith("E")]
+
+
+def test_each_quarter_is_scored_by_its_own_table():
+    bloc = cr.load(amended(), reports=amended_rows())
+
+    assert totals(bloc) == [98, 90, 90, 90, (98 + 3 * 90) / 4]
+    assert not bloc.warnings
+    account = cr.score(bloc, period="q1")["lan"].ledger.text("en")
+    assert "28 of 30" in account
+    assert "Manner" not in account
+
+
+@pytest.mark.parametrize("treatment", ["full", "zero", "drop", "rescale", "rescale_sheet"])
+def test_outside_its_dates_a_criterion_gives_nothing_whatever_an_exemption_would(treatment):
+    criteria = [
+        mark("conduct", 30),
+        *(mark(name, 70, valid=days, not_applicable=treatment) for name, days in (("work", OLD), ("tasks", NEW))),
+    ]
+    rows = [{"unit": "lan", "period": "q1", "conduct": 20, "work": 50}]
+
+    assert cr.score(cr.load(cr.covenant_of("Staff", criteria, **YEAR), reports=rows), period="q1")["lan"].total == 70
+
+
+def test_a_whole_content_can_give_way_to_another():
+    contents = [
+        m.Content(name.upper(), name, 100, [mark(name, 100, valid=days)])
+        for name, days in (("work", OLD), ("tasks", NEW))
+    ]
+    rows = [{"unit": "lan", "work@q1": 80, **{f"tasks@{each}": 60 for each in QUARTERS[1:]}}]
+    bloc = cr.load(cr.covenant_of("Staff", contents, scale=100, **YEAR), reports=rows)
+
+    assert totals(bloc) == [80, 60, 60, 60, 65]
+    assert cr.score(bloc)["lan"].ledger.text("vi")
+    assert not bloc.warnings
+
+
+def test_an_ended_rule_refuses_no_later_figure():
+    """Both read one measure. A mark of 95 is too much only for the old criterion."""
+    given = {"rule": "core.graded", "with_": {"step": 1}, "from_": {"given": "mark"}}
+    criteria = [
+        m.Criterion("old", "Old", 90, valid=OLD, **given),
+        mark("rest", 10, valid=OLD),
+        m.Criterion("new", "New", 100, valid=NEW, **given),
+    ]
+    covenant = cr.covenant_of(
+        "Staff", criteria, measures={"mark": m.Measure("Mark", "points", low=0, high=100)}, **YEAR
+    )
+
+    assert cr.score(cr.load(covenant, reports=[{"unit": "lan", "mark@q2": 95}]), period="q2")["lan"].total == 95
+    assert refusal(covenant, reports=[{"unit": "lan", "mark@q1": 95}]) == ["E657"]
+
+
+def test_a_condition_on_the_old_criterion_must_cover_the_new_one():
+    """Else 100 % in one quarter and 40 % in three would meet "at least 80 %"."""
+    old, new = (m.Measured("percent", ">= 80", name) for name in ("work", "tasks"))
+    rows = amended_rows("lan", tasks=24) + amended_rows("mai")
+    assert refusal(amended(), reports=rows, awards=m.Awards(compare="rounded", classes=classes(old))) == ["E366"]
+
+    bloc = cr.load(amended(), reports=rows, awards=by_quarter(old, new))
+    decided = [cr.conclude(cr.score(bloc, period=period)).classes["lan"] for period in ("q1", "q2", None)]
+    assert decided == ["passed", "failed", "failed"]
+    assert "a table without “Tasks”" in cr.conclude(cr.score(bloc, period="q1")).why("lan", "passed", language="en")
+
+
+def test_a_link_to_a_criterion_of_some_quarters_is_refused():
+    def linked(part):
+        links = m.Links(sources={"staff": m.Source()}, figures={"rate": m.Link(from_="staff", take="percent", of=part)})
+        covenant = cr.covenant_of("Next", [m.Criterion("rate", "Rate", 100, rule="core.percentage")])
+        parts = {"registrations": [m.Registration("lan", "lan")], "links": links}
+        return cr.load(covenant, **parts, sources={"staff": cr.load(amended(), reports=amended_rows("lan", 60))})
+
+    assert cr.score(linked("2"))["lan"].total == 100
+    with pytest.raises(cr.CovenantError, match="E366"):
+        linked("work")
+
+
+def test_the_covenant_to_sign_states_the_dates_and_the_points_of_each_table():
+    paper = cr.papers(cr.score(cr.load(amended(), reports=amended_rows())), language="en")["giao-uoc.docx"]
+    words = "".join(docx.Document(io.BytesIO(paper)).element.body.xpath(".//w:t/text()"))
+
+    assert "In force on 2026-03-31 or earlier" in words
+    assert "Quarter 1: 70; Quarter 2 – Quarter 4: 60" in words
+
+
+@pytest.mark.parametrize("is_named", [False, True])
+def test_next_year_goes_on_with_the_last_table(is_named):
+    when = [m.Measured("percent", ">= 80", name) for name in ("work", "tasks") if is_named]
+    old = cr.load(amended(), reports=amended_rows(), awards=by_quarter(*when))
+    parts = cr.next_year(old)
+    rows = [{"unit": "lan", "period": each, "manner": 40, "tasks": 50} for each in QUARTERS]
+    new = cr.load(parts.pop("covenant"), **parts, reports=rows, sources={"last-year": old})
+
+    assert totals(new) == [90] * 5
+    assert [content.points for content in new.covenant.contents] == [40, 60]
+    assert [each.id for each in new.covenant.criteria] == ["manner", *["work"] * is_named, "tasks"]
+    assert cr.conclude(cr.score(new)).classes["lan"] == "passed"
+
+
+def plain():
+    return cr.covenant_of("Staff", [mark("work", 100)], **YEAR)
+
+
+def marks(unit, *points):
+    return [{"unit": unit, "period": each, "work": own} for each, own in zip(QUARTERS, points, strict=False) if own]
+
+
+def test_points_for_the_year_change_no_quarter_that_has_rules():
+    rows = [*marks("lan", 42, 96, 96, 96), {"unit": "lan", "agreed:work": 83, "note": "Meeting"}]
+    bloc = cr.load(plain(), reports=rows, awards=by_quarter())
+
+    assert totals(bloc) == [42, 96, 96, 96, 83]
+    assert [cr.score(bloc)["lan"].card.periods[each].exact for each in QUARTERS] == [42, 96, 96, 96]
+    assert "count only in the year's total" in cr.score(bloc)["lan"].ledger.text("en")
+    assert totals(cr.load(plain(), reports=rows)) == [83] * 5
+
+
+def test_points_for_the_year_displace_no_points_of_a_quarter():
+    rows = [
+        {"unit": "lan", "points:work@q1": 42, "agreed:work": 83, "note": "Meeting"},
+        *marks("lan", None, 96, 96, 96),
+    ]
+
+    assert totals(cr.load(plain(), reports=rows, awards=by_quarter())) == [42, 96, 96, 96, 83]
+
+
+@pytest.mark.parametrize("count", [1, 3000])
+def test_a_frame_leaves_the_years_points_out_of_a_quarter(count):
+    figures = {f"work@{each}": own for each, own in zip(QUARTERS, (42, 96, 96, 96), strict=True)}
+    frame = pl.DataFrame([{"unit": f"p{n}", **figures, "agreed:work": 83, "note": "Meeting"} for n in range(count)])
+    bloc = cr.load(plain(), awards=by_quarter())
+
+    assert [set(pl.DataFrame(cr.score(bloc, frame, period=each))["total"]) for each in ("q1", None)] == [{42}, {83}]
+
+
+def test_the_command_leaves_them_out_where_it_prints_no_classes(tmp_path, capsys):
+    for name, text in cr.load(plain(), awards=by_quarter()).texts.items():
+        (tmp_path / name).write_text(text, encoding="utf-8")
+    (tmp_path / "reports.csv").write_text("unit,work@q1,agreed:work,note\nlan,42,83,Meeting\n", encoding="utf-8")
+
+    assert not run(["score", str(tmp_path), "--period", "q1", "--format", "csv"])
+    assert ",42" in capsys.readouterr().out
+
+
+def merger(**keys):
+    return [
+        m.Registration("x", "X"),
+        m.Registration("y", "Y"),
+        m.Registration("z", "Z", merged_from=["x", "y"], **keys),
+    ]
+
+
+MERGED_ROWS = [*marks("x", 90, 80), *marks("y", 40, 90), *marks("z", None, None, 70, 60)]
+
+
+def test_earlier_quarters_keep_the_former_units_and_their_records():
+    before = cr.load(plain(), registrations=merger()[:2], reports=MERGED_ROWS[:4], awards=by_quarter())
+    signed = cr.record(before, period="q1")
+    bloc = cr.load(plain(), registrations=merger(merged_in="q3"), reports=MERGED_ROWS, awards=by_quarter())
+
+    def results(period):
+        return {each.unit: (each.total, each.rank) for each in cr.score(bloc, period=period) if each.total}
+
+    assert results("q1") == {"x": (90, 1), "y": (40, 2)}
+    assert results("q3") == {"z": (70, 1)}
+    assert results(None) == {"z": (65, 1), "x": (85, None), "y": (65, None)}
+    assert not bloc.warnings
+    assert cr.verify(cr.record(bloc, previous=signed), previous=signed).standings["z"].total == 65
+    assert [unit["unit"] for unit in cr.next_year(bloc, "2027")["registrations"]["units"]] == ["z"]
+
+
+def test_a_unit_that_takes_another_in_keeps_its_own_quarters():
+    def units(**keys):
+        return [m.Registration("x", "X", merged_from=["y"], merged_in="q3", **keys), m.Registration("y", "Y")]
+
+    rows = [*marks("x", 90, 80, 70, 60), *marks("y", 40, 90)]
+    bloc = cr.load(plain(), registrations=units(active=m.Dates(date(2026, 1, 1))), reports=rows)
+
+    assert totals(bloc, "x") == [90, 80, 70, 60, 75]
+    assert refusal(plain(), registrations=units(), reports=rows) == ["E582"]
+
+
+def test_figures_are_merged_only_from_the_period_of_the_merger():
+    files = m.Criterion("1.1", "Files", 100, rule="core.per_case", with_={"each": 1}, from_={"count": "files"})
+    measures = {"files": m.Measure("Files", "count", low=0, high=100, merge="sum")}
+    rows = [{"unit": unit, "files@q2": 10, "files@q3": count} for unit, count in (("x", 20), ("y", 30))]
+    covenant = cr.covenant_of("Offices", [files], measures=measures, **YEAR)
+    bloc = cr.load(covenant, registrations=merger(merged_in="q3"), reports=rows)
+
+    assert [cr.score(bloc, period=each)["z"].total for each in ("q2", "q3")] == [None, Fraction(50)]
+    assert not bloc.warnings
+
+
+def test_a_workbook_keeps_the_dates_and_the_merger(tmp_path):
+    rows = amended_rows("x", quarters=QUARTERS[:2]) + amended_rows("z", 60, QUARTERS[2:])
+    bloc = cr.load(
+        amended(rounding=m.Rounding(1, "half_up", "period")), registrations=merger(merged_in="q3"), reports=rows
+    )
+    for name, text in bloc.texts.items():
+        (tmp_path / name).write_text(text, encoding="utf-8")
+    (tmp_path / "copy").mkdir()
+    assert not run(["sheet", str(tmp_path), "--out", str(tmp_path / "copy" / "covenant.xlsx")])
+
+    copy = cr.load(tmp_path / "copy", reports=rows)
+    assert copy.covenant.rounding.at == "period"
+    assert (totals(copy, "x"), totals(copy, "z")) == ([98, 90, None, None, 94], [None, None, 96, 96, 96])

@@ -1,0 +1,14 @@
+"""Runs the laws that `period_laws.py` states, on the first of its years; its command runs them at length."""
+
+import pytest
+from tests.properties.effort import examples
+from tests.properties.period_laws import LAWS, check
+
+pytestmark = pytest.mark.slow
+
+
+@pytest.mark.parametrize("law", LAWS)
+def test_a_law_of_periods_holds(law):
+    for seed in range(examples(400) // 4):
+        print(f"seed {seed}")  # pytest shows it after a failure
+        check(law, seed)
