@@ -26,6 +26,19 @@ def printed(program, name, *arguments):
     return done.stdout.splitlines()
 
 
+def test_the_months_are_signed_corrected_and_counted():
+    lines = printed(sys.executable, "monthly_staff.py")
+
+    # Lan has 96.2 and Minh 93.8, for one A. An's two reprimands are in a row, since April was leave.
+    assert lines[3:5] == ["April: lan a, minh b", "May: an c, lan a, minh b"]
+    assert "Lan was signed with 96.2 (A), and now has 64 (C)" in lines[12]
+    assert lines[13:15] == [
+        "February, corrected: an b, lan c, minh a",
+        "The year: an weak, ha good, lan good, minh top",
+    ]
+    assert lines[-1] == "February, as first signed: an b, lan a, minh b"
+
+
 def test_the_database_gets_totals_classes_and_points():
     units, points, *account = printed(sys.executable, "database.py")
 

@@ -417,3 +417,28 @@ def test_results_are_what_their_schema_writes_whether_held_or_streamed(make, mon
 
     assert held.decode() == json.dumps(Results.model_validate_json(held, strict=True).model_dump())
     assert b"".join(post("score", make()).streaming_content) == held
+
+
+@pytest.mark.parametrize("prefix", ["", "/api/v1"])
+def test_a_quarter_is_scored_explained_recorded_and_verified(prefix):
+    work = model.Criterion("work", "Work", 100, rule="core.percentage")
+    covenant = cr.covenant_of("Staff", [work], periods=model.periods_of(2026, "quarter"))
+    classes = [model.ClassRule("a", "A", ">= 90"), model.ClassRule("b", "B", "< 90")]
+    table = "unit,period,work\nlan,q1,95\nlan,q2,60"
+    year = {
+        "covenant": model.to_yaml(covenant),
+        "awards": model.to_yaml(model.Awards(compare="rounded", periods=[model.PeriodRules(classes)])),
+        "reports": [table] if prefix else table,
+    }
+
+    def answer(route, body):
+        return Client().post(f"{prefix}/{route}", body, content_type="application/json").json()
+
+    scored = answer("score", year | {"period": "q2"})
+    record = answer("record", year | {"period": "q2"})
+    verified = answer("verify", record if prefix else {"record": record})
+
+    assert (scored["period"], scored["units"][0]["class_id" if prefix else "class"]) == ("q2", "b")
+    assert (verified["period"], verified["units"]) == ("q2", scored["units"])
+    assert "Quarter 2" in json.dumps(answer("explain", year | {"period": "q2", "unit": "lan"}))
+    assert "period" not in answer("score", year)

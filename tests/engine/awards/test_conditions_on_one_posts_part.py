@@ -220,6 +220,17 @@ def test_a_post_without_any_of_the_tests_is_still_refused(kind):
     assert len(places(parts)) == 2
 
 
+def wins_by_half_and_year(parts):
+    """Say whether An wins in each half, where the prize is a class with the same conditions, and in the year."""
+    (prize,) = parts["awards"]["awards"]
+    as_class = {"id": "prize", "title": "Prize", "points": ">= 0", "when": prize["when"], "otherwise": "none"}
+    parts["awards"]["periods"] = [{"classes": [as_class]}]
+    bloc = load(parts)
+    return [
+        "prize" in cr.conclude(cr.score(bloc, period=period)).of("an", with_class=True) for period in ("h1", "h2", None)
+    ]
+
+
 def test_a_promoted_person_takes_the_test_of_each_post_that_was_held():
     parts = year_with_a_shared_criterion(WORKED_WELL, LED_WELL, staff={"an": ({"h1": "clerk", "h2": "leader"}, 0)})
     parts["covenant"]["periods"] = HALVES
@@ -227,12 +238,8 @@ def test_a_promoted_person_takes_the_test_of_each_post_that_was_held():
     parts["reports"] = [
         {"unit": "an", "period": half, "care": 90, "rate": rate} for half, rate in (("h1", 90), ("h2", 70))
     ]
-    bloc = load(parts)
 
-    def has_prize(period):
-        return bool(cr.conclude(cr.score(bloc, period=period), bloc.awards).of("an"))
-
-    assert [has_prize(period) for period in ("h1", "h2", None)] == [True, False, False]
+    assert wins_by_half_and_year(parts) == [True, False, False]
 
 
 BY_POST = {"group": "leader"}
@@ -268,12 +275,8 @@ def test_a_promoted_person_is_in_the_group_of_each_post_that_was_held():
     parts = year(award("prize", BY_POST), staff={"an": ({"h1": "clerk", "h2": "leader"}, 0)}, facts={"groups": {}})
     parts["covenant"]["periods"] = HALVES
     parts["reports"] = [{"unit": "an", "period": half, "care": 90, "rate": 90} for half in ("h1", "h2")]
-    bloc = load(parts)
 
-    def has_prize(period):
-        return bool(cr.conclude(cr.score(bloc, period=period), bloc.awards).of("an"))
-
-    assert [has_prize(period) for period in ("h1", "h2", None)] == [False, True, True]
+    assert wins_by_half_and_year(parts) == [False, True, True]
 
 
 def filled_in(template, condition):

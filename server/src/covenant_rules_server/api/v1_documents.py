@@ -64,6 +64,9 @@ class BlocYear(FewUnknownKeys):
         default_factory=list, description="The years that `links` names."
     )
     stage: str | None = Field(None, description="Whose figures count; by default the last ones.")
+    period: str | None = Field(
+        None, description="The month, quarter or range to score, explain or record, such as `t3`; by default the year."
+    )
     covenant_object: Values | None = Field(None, description="Instead of `covenant`: the same as an object.")
     registrations_object: Values | None = Field(None, description="Instead of `registrations`: the same as an object.")
     awards_object: Values | None = Field(None, description="Instead of `awards`: the same as an object.")
@@ -185,6 +188,7 @@ class Results(BaseModel):
     covenant: str
     edition: str
     stage: str
+    period: str | None = Field(None, description="Only where a part of the year was scored.")
     illustrative: bool
     units: list[UnitResult]
     warnings: list[Diagnostic]

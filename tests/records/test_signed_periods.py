@@ -1,0 +1,130 @@
+"""The record of a month or quarter, and the chain that keeps later decisions true to it."""
+
+import json
+
+import pytest
+from tests.support.quarters import ONE_PLACE, QUARTERS, awards, classes, covenant, ladder, rows, year
+
+import covenant_rules as cr
+from covenant_rules import model as m
+from covenant_rules._records.record import Record, read, serialize_record
+
+RULES = awards(m.PeriodRules(ladder(ONE_PLACE)), m.PeriodRules(ladder(), of=["h1"]), classes=ladder())
+
+
+def office(*lan):
+    return year(RULES, lan=lan, minh=[93] * 4)
+
+
+def signed(bloc, *terms, last=None):
+    for term in terms:
+        last = cr.record(bloc, period=term, previous=last)
+    return last
+
+
+def refusals(bloc, term, last):
+    with pytest.raises(cr.CovenantError) as caught:
+        cr.record(bloc, period=term, previous=last)
+    return caught.value.diagnostics
+
+
+def forged(record, change):
+    parts = json.loads(json.dumps(read(record, "record").parts))
+    change(parts)
+    return serialize_record(Record(parts))
+
+
+def test_a_quarters_record_verifies_to_that_quarter():
+    record = signed(office(96, 40), "q1..q1")
+    document = json.loads(record)
+
+    assert cr.conclude(cr.verify(record).standings).classes == {"lan": "top", "minh": "good"}
+    assert document["format"] == "covenant-rules-record/3"
+    assert document["parts"]["decision"]["value"] == {"stage": "final", "period": "q1"}
+    assert document["parts"]["signed"]["value"] == {"covenant 2026-01-01": {"q1": {"lan": "96 top", "minh": "93 good"}}}
+
+
+def test_a_chain_without_periods_keeps_its_format():
+    document = json.loads(signed(office(96), None, None))
+
+    assert document["format"] == "covenant-rules-record/2"
+    assert "signed" not in document["parts"]
+
+
+def test_the_error_names_each_changed_term_from_short_to_long_with_both_results():
+    last = signed(office(96, 96, 96, 96), "h1", *QUARTERS)
+
+    errors = refusals(office(96, 91, 96, 40), None, last)
+
+    assert [error.values["name"].en for error in errors] == ["q2", "q4", "h1"]
+    assert "Lan was signed with 96 (Top), and now has 91 (Good)" in errors[0].message("en")
+
+
+def test_two_changed_quarters_are_signed_again_in_any_order_and_then_what_holds_them():
+    last = signed(office(96, 96, 96, 96), *QUARTERS, "h1")
+    corrected = office(80, 80, 96, 96)
+
+    last = signed(corrected, "q3", "q2", last=last)
+    assert [error.values["name"].en for error in refusals(corrected, "h1", last)] == ["q1"]
+    last = signed(corrected, "q1", "h1", None, last=last)
+
+    assert cr.conclude(cr.verify(last).standings).classes == classes(corrected)
+
+
+def test_a_figure_that_was_awaited_when_signing_is_a_change():
+    last = signed(office(), "q1")
+
+    (error,) = refusals(office(60), None, last)
+
+    assert "was signed with 93, and now has 93 (Top) (results that differ: 2)" in error.message("en")
+
+
+def test_next_years_first_quarter_does_not_release_this_year():
+    last = signed(office(96), "q1")
+    next_year = cr.load(covenant(year=2027), reports=rows(lan=[50]), awards=RULES)
+
+    last = signed(next_year, "q1", None, last=last)
+
+    assert [error.code for error in refusals(office(60), None, last)] == ["E740"]
+
+
+def test_a_signed_period_cannot_vanish_from_the_year():
+    last = signed(year(by="month", lan=[96]), "t1")
+
+    assert [error.code for error in refusals(office(96), None, last)] == ["E741"]
+
+
+def test_verify_finds_signed_results_that_were_changed_or_dropped():
+    first = signed(office(96, 96), "q1")
+    second = signed(office(96, 96), "q2", last=first)
+
+    def terms(parts):
+        return parts["signed"]["covenant 2026-01-01"]
+
+    assert cr.verify(second, previous=first)
+    with pytest.raises(cr.CovenantError, match="E742"):
+        cr.verify(forged(second, lambda parts: terms(parts)["q2"].update(lan="50 done")))
+    with pytest.raises(cr.CovenantError, match="E743"):
+        cr.verify(forged(second, lambda parts: terms(parts)["q1"].update(lan="50 done")), previous=first)
+    with pytest.raises(cr.CovenantError, match="E743"):
+        cr.verify(forged(second, lambda parts: terms(parts).pop("q1")), previous=first)
+    with pytest.raises(cr.CovenantError, match="E701"):
+        cr.verify(forged(second, lambda parts: terms(parts).update(q1=["lan"])))
+
+
+def test_the_bloc_of_a_quarter_is_not_recorded_as_the_year():
+    with pytest.raises(cr.CovenantError):
+        cr.record(cr.score(office(96, 40, 40, 40), period="q1").bloc)
+
+
+def test_a_quarters_record_is_no_earlier_year():
+    dated = covenant(year=2026)
+    dated = m.to_dict(dated) | {"year": {"from": "2026-01-01", "to": "2026-12-31"}}
+    record = cr.record(cr.load(dated, reports=rows(lan=[96]), awards=RULES), period="q1")
+    following = m.to_dict(covenant(year=2027)) | {"year": {"from": "2027-01-01", "to": "2027-12-31"}}
+    links = m.Links(sources={"old": m.Source()}, earlier="old")
+
+    with pytest.raises(cr.CovenantError, match="E868"):
+        cr.load(
+            following, registrations=[m.Registration("lan", "lan")], awards=RULES, links=links, sources={"old": record}
+        )
