@@ -25,7 +25,11 @@ from covenant_rules._engine.compiled.covenant import (
     Line,
     averaging_of,
 )
-from covenant_rules._engine.compiled.dated_criteria import in_force_together, scored_tables
+from covenant_rules._engine.compiled.dated_criteria import (
+    in_force_together,
+    periods_in_force,
+    scored_tables,
+)
 from covenant_rules._engine.compiled.posts import Posts, parts_of_post, sum_of_contents, surplus_of
 from covenant_rules._engine.compiled.unscored import scored_among
 from covenant_rules._engine.formula import rationals
@@ -167,9 +171,10 @@ def totals_by_post(covenant: Covenant) -> list[Fraction]:
 
 
 def _check_content(content: Content, covenant: Covenant, problems: Problems) -> None:
+    of_this_year = [each for each in content.criteria if periods_in_force(each, covenant)]
     reached = max(
         points_of_criteria(evolve(content, criteria=tuple(criteria)), covenant.posts)
-        for criteria in in_force_together(content.criteria)
+        for criteria in in_force_together(of_this_year)
     )
     if reached != content.points and not _has_points_of_all_posts(content, covenant):
         path = (*problems.places.nodes[content.id], "points")
