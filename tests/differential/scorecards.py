@@ -190,7 +190,8 @@ class Scorecard:
 
     def exemption(self, node):
         """Return the `not_applicable` of a part from which the unit is exempt, else None."""
-        return node["not_applicable"] if self.report.is_exempt(node) and not self.report.stated(node) else None
+        is_exempt = self.report.is_exempt(node) and not self.report.stated(node)
+        return node.get("not_applicable", "drop") if is_exempt else None
 
     def emptying(self, node):
         """Return the exemptions of a content's criteria with standard points if they leave none, else an empty set."""

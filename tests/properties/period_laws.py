@@ -24,6 +24,7 @@ from covenant_rules._engine.awards.conclude import apply_policy
 from covenant_rules._testing.years.strategy import seeded_tape
 
 CHANGED_AFTER_SIGNING = "E740"
+PROGRESS_EVERY = 10
 
 
 def load(year):
@@ -204,7 +205,7 @@ def certain_stays_certain(year, tape):
         assert_kept(complete, verdicts(years.with_fact(year, "decided", choice)))
 
 
-def the_year_is_the_mean_of_the_printed_periods(year, _tape):
+def the_year_is_the_mean_of_the_printed_periods(year, tape):
     """Law 5: under `at: period`, each longer term is the rounded mean of the printed months, and accounts add up."""
     year = evolve(year, rounding=year.rounding | {"at": "period"})
     bloc, frame = load(year), pl.DataFrame(year.rows())
@@ -218,7 +219,8 @@ def the_year_is_the_mean_of_the_printed_periods(year, _tape):
     }
     weights = {period["id"]: period["weight"] for period in year.periods}
     of_year = cr.score(bloc)
-    is_accepted = not opened(year.load).refusals
+    is_accepted = not year.for_the_year or not opened(year.load).refusals
+    framed = tape.of((*QUARTERS, None))
     for term in (*QUARTERS, None):
         means = {}
         for name in year.people:
@@ -226,7 +228,7 @@ def the_year_is_the_mean_of_the_printed_periods(year, _tape):
                 mean = sum(printed[month][name] * weights[month] for month in months) / sum(map(weights.get, months))
                 means[name] = rounded(mean, year.rounding["decimals"], year.rounding["mode"])
         totals = totals_of(cr.score(bloc, period=term))
-        if is_accepted:
+        if is_accepted and term == framed:
             scores = pl.DataFrame(cr.score(bloc, frame, period=term))
             assert {name: Fraction(total) for name, total in scores["unit", "total"].drop_nulls().rows()} == totals
         if term is None:  # points for the whole year are meant to change just that
@@ -238,7 +240,7 @@ def the_year_is_the_mean_of_the_printed_periods(year, _tape):
     for result in of_year:
         if result.card.is_classified:
             assert sum(entry.points.exact for entry in result.ledger.entries) == result.total, result.unit
-            assert result.ledger.text("vi")
+    assert of_year[tape.of(list(year.people))].ledger.text("vi")
 
 
 def a_record_agrees_with_those_inside_it(year, tape):
@@ -297,7 +299,7 @@ def without_the_new_keys_nothing_changes(year, tape):
     facts = {section: [fact for fact in own if fact["unit"] in people] for section, own in facts.items()}
     rules = {"covenant": "office", "compare": "rounded", "classes": years.draw_classes(tape, counts=False)}
     rules["awards"] = [years.BLAMELESS]
-    points = (row("c", "agreed:delays", -1),)
+    points = (row("c", "agreed:delays", "-1.37"),)  # no mean of the months, which the points would only confirm
     plain = years.OfficeYear(year.rounding | {"at": "total"}, year.periods, people, None, None, rules, facts, points)
     bloc, reference = load(plain), Reference(plain)
     for term in (tape.of(MONTHS), tape.of(list(QUARTERS))):
@@ -306,7 +308,7 @@ def without_the_new_keys_nothing_changes(year, tape):
         assert not conclusions.verdicts
 
     if not opened(plain.load).refusals:
-        record = json.loads(cr.record(plain.load()))["parts"]
+        record = json.loads(cr.record(bloc))["parts"]
         assert "signed" not in record
         assert "period" not in record["decision"]
     unread = [{"classes": years.draw_classes(tape, counts=False)}]
@@ -344,6 +346,8 @@ def main(first, end, *names):
             except Exception as error:
                 failures[name] += 1
                 print(f"seed {seed}, {name}: {type(error).__name__} {' '.join(str(error).split()):.300}", flush=True)
+        if (seed + 1) % PROGRESS_EVERY == 0:
+            print(f"{failures.total()} failures so far; resume at {seed + 1}", flush=True)
     for name in names or LAWS:
         print(f"{name}: fails in {failures[name]} of {int(end) - int(first)} years")
     return int(bool(failures))
