@@ -182,7 +182,7 @@ def test_a_void_decision_in_a_quarter_stops_the_year_and_check_points_at_it():
     with pytest.raises(cr.SpecError, match="E680"):
         cr.conclude(cr.score(cr.load(covenant(), reports=reports, awards=policy)))
     problems = cr.check(covenant(), reports=reports, awards=policy)
-    assert [problem.span.path for problem in problems if problem.code == "E680"] == ["facts.decided[2].unit"]
+    assert [problem.span.path for problem in problems if problem.code == "E680"] == ["facts.decided[2].class"]
 
 
 def test_a_decided_year_is_pickled_with_its_reasons():

@@ -301,6 +301,12 @@ def _earns_at_most(policy: Policy, start: int, position: int) -> Condition:
 
 def entry_condition(policy: Policy, rule: ClassRule) -> Condition:
     """Return the condition for being considered for a class: by points, by a decision, or by moving down to it."""
+    moved_down = Marked("fallen", (rule.id,))
+    return AnyOf((direct_entry_condition(policy, rule), moved_down))
+
+
+def direct_entry_condition(policy: Policy, rule: ClassRule) -> Condition:
+    """Return the condition that a unit's points, or a decision, lead to a class."""
     higher_classes = policy.classes[: policy.classes.index(rule)]
     has_higher_points = (Measured("points", higher.points) for higher in higher_classes)
     # Points lead to this class only if the unit may have a class, is not vetoed, and has no higher class's points.
@@ -308,8 +314,7 @@ def entry_condition(policy: Policy, rule: ClassRule) -> Condition:
     directly: Condition = AllOf((Measured("points", rule.points), Not(excluded)))
     if policy.year.decided:  # where a meeting decided a unit's class, its points do not count
         directly = AnyOf((AllOf((directly, Not(DECIDED))), Marked("decided", (rule.id,))))
-    moved_down = Marked("fallen", (rule.id,))
-    return AnyOf((directly, moved_down))
+    return directly
 
 
 def candidate_condition(policy: Policy, rule: ClassRule | AwardRule) -> Condition:

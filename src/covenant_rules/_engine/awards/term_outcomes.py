@@ -3,16 +3,16 @@
 from __future__ import annotations
 
 from collections import defaultdict
-from collections.abc import Iterator, Mapping
+from collections.abc import Mapping
 from collections.abc import Set as AbstractSet
 from typing import cast
 
 from covenant_rules._common.memo import memo_of
-from covenant_rules._engine.awards.evaluate import DECIDED, VETOED, Evaluator, entry_condition
+from covenant_rules._engine.awards.evaluate import DECIDED, Evaluator
 from covenant_rules._engine.awards.in_periods import Outcome
 from covenant_rules._engine.formula.table import Band
-from covenant_rules._engine.model.conditions import ANY, AllOf, Marked, Measured, Not
-from covenant_rules._engine.model.policy import Policy
+from covenant_rules._engine.model.conditions import ANY, AllOf, Condition, Marked, Measured, Not
+from covenant_rules._engine.model.policy import NEXT, Policy
 from covenant_rules._engine.scoring.standing import Standings
 
 
@@ -29,40 +29,51 @@ def outcomes_of(evaluator: Evaluator) -> Mapping[str, Outcome]:
 
     Units for which the term does not count are left out.
     """
-    policy = evaluator.facts.policy
     given: dict[str, Outcome] = {}
-    undecided = defaultdict[str, set[str | None]](set)
-    for rule in policy.classes:
+    still_open: dict[str | None, AbstractSet[str]] = {}
+    for rule in evaluator.facts.policy.classes:
         members = evaluator.truth(Marked("class", (rule.id,)))
         given |= dict.fromkeys(members.sure, Outcome({rule.id}))
-        for unit in members.possible - members.sure:
-            undecided[unit].add(rule.id)
-    if undecided:
-        for unit in set[str]().union(*_ways_to_no_class(evaluator)):
-            undecided[unit].add(None)
+        still_open[rule.id] = members.possible - members.sure
+    undecided = still_open[None] = set[str]().union(*still_open.values())
+    ways = _ways_to_classes(evaluator) if undecided else {}
+
+    def open_outcome(unit: str) -> Outcome:
+        names = (name for name, units in still_open.items() if unit in units and unit in ways[name])
+        return Outcome(names) or Outcome({None})
+
     absent = evaluator.facts.numbers.unassessed_units
     return {
-        unit: given.get(unit) or Outcome(undecided.get(unit, {None}))
+        unit: given.get(unit) or open_outcome(unit)
         for unit in evaluator.facts.entrants(people=False)
         if unit not in absent
     }
 
 
-def _ways_to_no_class(evaluator: Evaluator) -> Iterator[AbstractSet[str]]:
-    """Yield, for each way in which a unit can be left without a class, the units that may go it."""
+def _ways_to_classes(evaluator: Evaluator) -> Mapping[str | None, AbstractSet[str]]:
+    """Return the units that have a way to each class, and under None to no class.
+
+    A verdict leaves every lower class open for a unit that may move down. But one that is tied for the last excellent
+    place, and meets all that "good" asks, cannot fall further.
+    """
     policy = evaluator.facts.policy
-    by_the_rules = Not(DECIDED)  # a meeting's decision overrides all but the quota
-    causes = [Marked("unclassified", (ANY,)), Not(Measured("points", _points_with_a_class(policy)))]
-    if policy.vetoed is None:
-        causes.append(VETOED)
-    for cause in causes:
-        yield evaluator.truth(AllOf((by_the_rules, cause))).possible
+
+    def may(*conditions: Condition) -> AbstractSet[str]:
+        # A meeting's decision overrides all but the quota.
+        return evaluator.truth(AllOf((Not(DECIDED), *conditions))).possible
+
+    ways = defaultdict[str | None, set[str]](set)
+    ways[None] |= may(Marked("unclassified", (ANY,)))
+    ways[None] |= may(Not(Measured("points", _points_with_a_class(policy))))
+    ways[policy.vetoed] |= may(class_veto(policy))
+    moving_down: AbstractSet[str] = set()  # from the class above, to be considered for this one
     for rule in policy.classes:
-        if policy.below(rule) is None:
-            considered = evaluator.truth(entry_condition(policy, rule)).possible
-            if rule.quota is None:
-                considered &= evaluator.truth(AllOf((by_the_rules, Not(AllOf(rule.asks))))).possible
-            yield considered
+        considered = evaluator.truth(direct_entry_condition(policy, rule)).possible | moving_down
+        missing = considered if rule.quota else considered & may(Not(AllOf(rule.asks)))
+        ways[rule.id] |= considered
+        ways[policy.below(rule)] |= missing
+        moving_down = missing if rule.otherwise == NEXT else set()
+    return ways
 
 
 def _points_with_a_class(policy: Policy) -> Band:
