@@ -8,7 +8,12 @@ from collections.abc import Set as AbstractSet
 from typing import cast
 
 from covenant_rules._common.memo import memo_of
-from covenant_rules._engine.awards.evaluate import DECIDED, Evaluator
+from covenant_rules._engine.awards.evaluate import (
+    DECIDED,
+    Evaluator,
+    class_veto,
+    direct_entry_condition,
+)
 from covenant_rules._engine.awards.in_periods import Outcome
 from covenant_rules._engine.formula.table import Band
 from covenant_rules._engine.model.conditions import ANY, AllOf, Condition, Marked, Measured, Not
