@@ -104,3 +104,13 @@ def test_next_year_keeps_the_rules_and_starts_from_the_last_lists():
     assert parts["awards"]["facts"] == {"groups": {"best": ["minh"], "new": []}, "violations": []}
     assert parts["links"]["sources"]["staff"]["match"] == {"head": ["an"]}
     assert totals(cr.load(parts.pop("covenant"), **parts, reports=rows(MARKS))) == [50] * 4
+
+
+def test_a_dated_list_that_fills_no_figure_is_refused():
+    staff = cr.load(covenant(), reports=rows(MARKS))
+    best = m.Link(from_="staff", take="points", is_=">= 90")
+    links = m.Links(sources={"staff": m.Source(match={"head@q3": "lan"})}, groups={"best": best})
+    units = [m.Registration("head", "Head")]
+
+    with pytest.raises(cr.CovenantError, match="E866"):
+        cr.load(covenant(), registrations=units, awards=awards(), links=links, sources={"staff": staff})
