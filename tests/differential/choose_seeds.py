@@ -11,7 +11,7 @@ from tests.differential import covenant_keys, registration_keys
 from tests.differential.key_places import Schema, after_draw, unexcused
 from tests.differential.random_blocs import Writer
 
-SEEDS = range(8000)
+SEEDS = range(-300, 8000)  # the negative ones change their table and units during the year
 
 
 def choose(name, keys, seeds):

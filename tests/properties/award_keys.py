@@ -3,10 +3,15 @@
 from functools import partial
 
 from attrs import evolve
+from tests.properties.period_reference import Reference
+from tests.properties.period_years import draw_office_year
 from tests.properties.wide_policies import wide_year
+
+from covenant_rules._testing.years.strategy import seeded_tape
 
 # Every third year is on conditions, which have the most pairs.
 SEEDS = [*range(600), *range(600, 2100, 3)]
+OFFICE_SEEDS = range(60)  # for the rules of periods
 WORDS = {"covenant", "id", "title", "source", "note", "because", "authority", "illustrative", "ballot.manner"}
 LIMITS_OF_FACTS = {"ballot.written", "quota.exception"}  # they only say which facts are refused (E883, E891)
 NOT_DECIDING = WORDS | LIMITS_OF_FACTS
@@ -17,6 +22,21 @@ EXCUSED = {
     "award.when: veto": "No candidate is under a veto, whichever is named.",
     "class.when: veto": "No candidate is under a veto, whichever is named.",
     "election.when: veto": "No candidate is under a veto, whichever is named.",
+    **dict.fromkeys(
+        [
+            "periodrules.classes: floors",
+            "periodrules.classes: otherwise",
+            "periodrules.unclassified: *",
+            "periodrules.conditions: when",
+            "awards.periods: conditions",
+            "year.exceptions: period",
+        ],
+        "A period is decided by the same code as the year, in which this key counts.",
+    ),
+    **dict.fromkeys(
+        ["condition.*: periods", "person_condition.unit: periods", "[enu]*.when: periods"],
+        "It is a number of the unit, like `points`, and counts in a class and in an award.",
+    ),
 }
 
 
@@ -25,6 +45,14 @@ def draws():
         year = wide_year(seed)
         if not year.reference().refusal():
             yield year.policy, partial(results_of, year)
+    for seed in OFFICE_SEEDS:
+        office = draw_office_year(seeded_tape(f"office {seed}"))
+        yield office.rules | {"facts": office.facts}, partial(results_of_periods, office)
+
+
+def results_of_periods(office, policy):
+    rules = {key: value for key, value in policy.items() if key != "facts"}
+    return Reference(evolve(office, rules=rules, facts=policy["facts"])).outcomes()
 
 
 def results_of(year, policy):

@@ -325,7 +325,9 @@ def _condition_definitions(language: Language) -> dict[str, Schema]:
     """Return the definitions of a condition on a unit, and of one on a person, which may ask about their unit."""
     shared_kinds = (*NAMED_CONDITIONS, "earlier")
     # The empty schema allows any value.
-    of_units: dict[str, Schema] = {kind: {} for kind in (*shared_kinds, *MEASURED_CONDITIONS)}
+    of_units: dict[str, Schema] = {
+        kind: {} for kind in (*shared_kinds, *MEASURED_CONDITIONS, "periods")
+    }
     of_people: dict[str, Schema] = {kind: {} for kind in shared_kinds}
     of_people["leader"] = {"enum": [True, False, "true", "false"]}
     of_people["unit"] = _ref("condition")

@@ -71,7 +71,7 @@ WORDED = {
 # These cannot change without another key, or need other years. The tests below read their words.
 WORDED_TOGETHER = {
     covenant.Ranking: "ties",
-    covenant.Registration: "ranked bloc",
+    covenant.Registration: "ranked bloc merged_in",
     covenant.Registrations: "units",
     policy.ClassRule: "points",
     policy.Quota: "use",
@@ -83,7 +83,7 @@ WORDED_TOGETHER = {
 IN_THE_TABLE_OF_CRITERIA = {
     covenant.Covenant: "contents combine limits measures",
     covenant.Content: "points criteria combine weight limits not_applicable",
-    covenant.Criterion: "points graded like rule with from round_to lines combine weight limits not_applicable criteria use indicator",
+    covenant.Criterion: "points graded like rule with from round_to lines combine weight limits not_applicable criteria use indicator valid",
     covenant.Indicator: "figure better",
     terms.Slot: "with",
     covenant.Limits: "bonus penalty net ceiling floor",
