@@ -34,6 +34,7 @@ from covenant_rules._engine.compiled.covenant import (
 )
 from covenant_rules._engine.compiled.dated_criteria import changes_its_table
 from covenant_rules._engine.compiled.no_work import line_formula
+from covenant_rules._engine.compiled.posts import may_be_claimed
 from covenant_rules._engine.compiled.switches import Role, split_variable_name
 from covenant_rules._engine.formula.quantity import Measure, Quantity
 from covenant_rules._engine.formula.table import Band, Table
@@ -101,6 +102,7 @@ _IGNORED_FIELDS = {
     "documents",
     "ready",
     "themed",
+    "_only_posts_drop",
     "_surplus",
     "_share",
 }
@@ -187,7 +189,10 @@ class _Walk:
             old_value, new_value = getattr(old, name), getattr(new, name)
             if old_value == new_value or (kind is Line and name in _FORMULA_FIELDS):
                 continue  # the fields that make a line's formula only change together, below
-            if name in _ABOUT_MEMBERS:  # a list of further items, such as a content's criteria
+            if name == "not_applicable" and not (may_be_claimed(old) or may_be_claimed(new)):
+                # Nobody wrote this. It follows from posts or dates, and does nothing without them.
+                updates[name] = old_value or new_value
+            elif name in _ABOUT_MEMBERS:  # a list of further items, such as a content's criteria
                 updates[name] = self.members(old, new, name, unit_prefix, criterion)
             elif type(old_value) in (Limits, Rounding, Ranking):  # compared field by field
                 updates[name] = self.item(old_value, new_value, where)

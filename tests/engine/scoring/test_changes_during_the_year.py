@@ -255,3 +255,23 @@ def test_a_workbook_keeps_the_dates_and_the_merger(tmp_path):
     copy = cr.load(tmp_path / "copy", reports=rows)
     assert copy.covenant.rounding.at == "period"
     assert (totals(copy, "x"), totals(copy, "z")) == ([98, 90, None, None, 94], [None, None, 96, 96, 96])
+
+
+def test_two_editions_differ_by_the_dates_and_the_new_criteria():
+    contents = [m.Content("1", "Conduct", 30, [mark("conduct", 30)]), m.Content("2", "Work", 70, [mark("work", 70)])]
+    rows = [{"unit": "lan", "period": each, "conduct": 28, "work": 70} for each in QUARTERS]
+    old = cr.load(cr.covenant_of("Staff 2026", contents, **YEAR), reports=rows)
+    steps = cr.compare_editions(old, cr.load(amended(), reports=amended_rows())).steps
+
+    assert len(steps) == 6  # the figures, the points of conduct, two criteria that end and two that begin
+
+
+def test_a_scenario_varies_a_criterion_only_in_its_own_quarters():
+    """Mai leads by 10 points of work in one quarter, and Lan by 6 of tasks in three. Twice the weight turns it."""
+    rows = [*amended_rows("lan", 60), *amended_rows("mai", 54)]
+    rows[0]["work"] = 60
+    bloc = cr.load(amended(), reports=rows)
+    scenarios = cr.what_if(bloc, [cr.Assumption("weight", "work", [1, 2])])
+
+    assert scenarios.shares("mai") == {1: Fraction(1, 2), 2: Fraction(1, 2)}
+    assert cr.what_if(bloc, [cr.Assumption("standard", "tasks", [60, 65])]).shares("lan") == {1: 1}
