@@ -136,3 +136,25 @@ def test_the_rules_are_read_back_as_they_were_written():
 
     assert m.read(m.Awards, bloc) == policy
     assert classes(bloc) == {"lan": "top"}
+
+
+def test_a_quarters_decision_names_the_classes_of_that_quarter():
+    of_the_year = [m.ClassRule("top", "Good", ">= 50"), m.ClassRule("failed", "Failed", "< 50")]
+    facts = m.Facts(decided=[decided("Lan", "Good", "q1"), decided("Lan", "Good")])
+    bloc = year(awards(classes=of_the_year, facts=facts), lan=[40] * 4)
+
+    assert (classes(bloc, "q1"), classes(bloc)) == ({"lan": "good"}, {"lan": "top"})
+
+
+def test_a_period_takes_ready_conditions_and_quotas():
+    quota = m.Quota("points", use="police.advanced_units", of="units")
+    rules = m.PeriodRules(ladder(quota, top=[m.Marked("holds", "police.title_not_barred")]))
+    pytest.importorskip("covenant_rules_police")
+
+    bloc = cr.load(covenant(), registrations=UNITS, awards=awards(rules))
+
+    first = cr.score(bloc, period="q1").bloc.awards
+    assert first.classes[0].quota.percent == 80
+    assert [condition.id for condition in first.conditions] == ["police.title_not_barred"]
+    assert first.measures
+    assert all(name.endswith("@q1") for name in first.measures)

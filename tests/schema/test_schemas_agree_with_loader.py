@@ -19,10 +19,11 @@ from jsonschema import Draft202012Validator
 from tests.load.forms import sheet
 from tests.properties import writing
 from tests.properties.effort import examples
-from tests.support import strategies
+from tests.support import quarters, strategies
 from tests.support.diagnostic_cases import CASES
 from tests.support.unset_keys import with_empty_lists, with_nulls
 
+from covenant_rules import model
 from covenant_rules._common.diagnostics import SpecError
 from covenant_rules._compiler.documents.in_memory import to_yaml_text
 from covenant_rules._compiler.documents.problems import Problems
@@ -269,7 +270,23 @@ def test_the_policy_of_every_key_uses_every_key() -> None:
     keys = {key for one in (definitions, *definitions["$defs"].values()) for key in one.get("properties", {})}
     written = {step for path in places(every_key()) for step in path}
     # `use` names a quota of a plugin, which this registry lacks: see tests/plugins/test_ready_criteria_conditions_and_quotas.py.
-    assert keys - written == {"at_most", "use"} - written
+    # That bloc has no periods, so their keys are in the next test.
+    assert keys - written == {"at_most", "use", "period", "periods"} - written
+
+
+def test_the_schema_takes_the_rules_and_facts_of_periods() -> None:
+    """The condition that counts periods is among those on a unit."""
+    written = model.to_dict(
+        quarters.awards(
+            model.PeriodRules(quarters.ladder(), of=["q1"], vetoes=[quarters.REPRIMANDED], vetoed="failed"),
+            classes=quarters.ladder(top=[model.InPeriods("failed", count=0)]),
+            facts=model.Facts(
+                violations=[model.Violation("lan", "reprimand", period="q1")],
+                decided=[quarters.decided("lan", "top", "q1")],
+            ),
+        )
+    )
+    assert judged(written)[1] == []
 
 
 @pytest.mark.slow

@@ -19,9 +19,11 @@ from covenant_rules._engine.model.policy import (
     AwardRule,
     Ballot,
     ClassRule,
+    Decided,
     Due,
     Facts,
     Policy,
+    Raised,
     Who,
 )
 
@@ -30,8 +32,11 @@ LISTED_TWICE = "E885"
 MAX_PIECES = 6  # into which commas may cut one name
 
 
-def with_ids(shape: Awards, bloc: Bloc, problems: Problems) -> Awards:
-    """Return *shape* with ids where its facts have names; an unknown name stays, to be reported as such."""
+def with_ids(shape: Awards, bloc: Bloc, problems: Problems, *, of_term: bool = False) -> Awards:
+    """Return *shape* with ids where its facts have names; an unknown name stays, to be reported as such.
+
+    A decision for a month or quarter names a class of that term, so it waits for a call with *of_term*.
+    """
     if shape.facts is None:
         return shape
     # The policy is not compiled yet, and this stand-in only serves to look up titles.
@@ -44,7 +49,7 @@ def with_ids(shape: Awards, bloc: Bloc, problems: Problems) -> Awards:
         due=tuple(shape.reports),
         year=shape.facts,
     )
-    resolver = _Resolver(_lookups_by_sort(policy, bloc), problems)
+    resolver = _Resolver(_lookups_by_sort(policy, bloc), problems, of_term)
     return evolve(shape, facts=resolver.resolve(shape.facts, Facts, ("facts",)))
 
 
@@ -88,6 +93,7 @@ class _Resolver:
 
     lookups: Mapping[str, UnitNames]  # by sort
     problems: Problems
+    of_term: bool = False  # whether the lookups have the classes of a month or quarter
 
     def resolve(self, value: Any, declared_type: Any, path: PathKey) -> Any:
         """Return a copy of *value* with ids in place of names, at any depth.
@@ -115,6 +121,8 @@ class _Resolver:
 
     def _resolve_fields(self, value: Any, declared_type: Any, path: PathKey) -> Any:
         """Return an object of the model, or the dict that writes one, with ids in its fields; any other value stays."""
+        if not self.of_term and _is_decision_for_term(value, declared_type):
+            return self._with_id_of_unit(value, path)
         if isinstance(value, Mapping):
             fields = fields_by_key(declared_type)
             return {key: self.resolve(value[key], fields[key].type, (*path, key)) for key in value}
@@ -125,6 +133,12 @@ class _Resolver:
             }
             return evolve(value, **changes)
         return value
+
+    def _with_id_of_unit(self, decision: Any, path: PathKey) -> Any:
+        """Return a term's decision with the id of its unit, if it is plain values; a shape is resolved later."""
+        if not isinstance(decision, Mapping) or "unit" not in decision:
+            return decision
+        return {**decision, "unit": self._id_for(decision["unit"], "person", (*path, "unit"))}
 
     def _resolve_list(self, written: Any, item_type: Any, path: PathKey) -> Any:
         lists_units_or_people = item_type == Who
@@ -185,6 +199,12 @@ class _Resolver:
             is_key = path[-1] == name
             self.problems.add(AMBIGUOUS_NAME, path, key=is_key, name=name, ids=", ".join(ids))
         return ids[0] if ids else name
+
+
+def _is_decision_for_term(value: Any, declared_type: Any) -> bool:
+    if declared_type not in (Decided, Raised):
+        return False
+    return (value.get("period") if isinstance(value, Mapping) else value.period) is not None
 
 
 def _leading_name(pieces: Sequence[str], known: UnitNames) -> tuple[str, int]:

@@ -175,7 +175,7 @@ def statement_rows(
         if card.is_classified:
             parts = [earned.points for earned in card.contents.values()]
             rows += _step_rows(sentences, card.filled, parts, ledger.rest, card.total)
-        counted = counted_amounts(card, evidence, card.filled, language)
+        counted = list(counted_amounts(card, evidence, card.filled, language))
         if has_rules_for_periods(ledger.bloc) and has_points_for_year(evidence.report):
             counted = [*counted, say("periods.points_for_year", language)]
         rows.append(_total_row(ledger, [*absences, *counted], language))

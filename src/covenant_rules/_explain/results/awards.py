@@ -217,6 +217,6 @@ def _stage_notice(conclusions: Conclusions, language: Language) -> str:
     standings = conclusions.standings
     if notice := mid_year_notice(standings.stage, themed=standings.covenant.themed):
         return notice.in_(language)
-    notice = say("awards.stage", language, stage_name(standings.stage))
+    by_stage = say("awards.stage", language, stage_name(standings.stage))
     term = scored_term(standings.covenant)
-    return notice if term is None else f"{term.title.in_(language)}. {notice}"
+    return by_stage if term is None else f"{term.title.in_(language)}. {by_stage}"

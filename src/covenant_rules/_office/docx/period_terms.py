@@ -36,6 +36,8 @@ def vetoes_of_a_period(terms: PolicyTerms) -> Iterator[str]:
         is_lowest = policy.vetoed == policy.classes[-1].id
         key = "term_vetoed_class" if is_lowest else "term_vetoed_class_at_most"
         yield terms.sentence(key, policy.title(policy.vetoed))
+    if policy.vetoes:  # unlike a veto line of the table, which holds for the year
+        yield terms.sentence("term_vetoes_alone")
 
 
 def how_terms_count(terms: PolicyTerms) -> Iterator[str]:
