@@ -123,7 +123,7 @@ def minimal_bloc(
     registrations = registrations or covenant.registrations
     # Figures that are taken from other years must be kept, and so must the rules that bear on a period's total.
     if covenant.links.figures or has_rules_for_periods(covenant):
-        return evolve(covenant, registrations=registrations, reports=())
+        return evolve(covenant, registrations=registrations, reports=(), refusals=())
     return Bloc(covenant.covenant, registrations)
 
 
