@@ -4,7 +4,6 @@ from __future__ import annotations
 
 from collections.abc import Iterator, Mapping
 
-from covenant_rules._common.memo import once_per_value
 from covenant_rules._common.semantics import all_undone
 from covenant_rules._engine.awards.conclude import decide_rules
 from covenant_rules._engine.awards.in_periods import Outcome
@@ -12,22 +11,15 @@ from covenant_rules._engine.awards.term_outcomes import noted_outcomes
 from covenant_rules._engine.compiled.bloc import Bloc
 from covenant_rules._engine.model.policy import ClassedTerm
 from covenant_rules._engine.scoring.score import score
-from covenant_rules._engine.scoring.standing import Standings
 
 
 def outcomes_in(bloc: Bloc, stage: str, term: ClassedTerm) -> Mapping[str, Outcome]:
     """Return the classes that each unit may get in *term*. It is decided only if nobody has done so yet."""
-    standings = _checked_standings(bloc, stage, term.name)
+    standings = score(bloc, stage=stage, period=term.name)
     noted = noted_outcomes(standings)
     if all_undone() not in noted:
         decide_rules(standings, term.policy)
     return noted[all_undone()]
-
-
-@once_per_value
-def _checked_standings(bloc: Bloc, stage: str, term: str) -> Standings:
-    """Return what `score` does, without checking all reports again for each unit's account."""
-    return score(bloc, stage=stage, period=term)
 
 
 def classes_by_term(bloc: Bloc, stage: str, unit: str) -> Iterator[tuple[ClassedTerm, str]]:

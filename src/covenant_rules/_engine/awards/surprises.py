@@ -44,7 +44,16 @@ from covenant_rules._engine.model.conditions import (
     Not,
     walk_condition,
 )
-from covenant_rules._engine.model.policy import ALL, LOST, AwardRule, ClassRule, Order, Policy
+from covenant_rules._engine.model.policy import (
+    ALL,
+    LOST,
+    AwardRule,
+    ClassRule,
+    Order,
+    Policy,
+    conditions_of,
+    with_terms,
+)
 from covenant_rules._engine.scoring.standing import Standings
 
 ALONE_WITHOUT_GROUP = "E615"
@@ -90,8 +99,7 @@ def _denied_violations(policy: Policy) -> Iterator[Located]:
     denials = [each for each in policy.year.violations or () if may_deny_a_violation(each.kind)]
     if not denials:
         return
-    rules = (*policy.decisions, *policy.vetoes, *policy.unclassified, *policy.conditions)
-    conditions = (inner for rule in rules for inner in walk_condition(AllOf(tuple(rule.when))))
+    conditions = (condition for rules in with_terms(policy) for condition in conditions_of(rules))
     named_kinds = {
         violation_key(name)
         for condition in conditions
