@@ -441,4 +441,4 @@ def test_a_quarter_is_scored_explained_recorded_and_verified(prefix):
     assert (scored["period"], scored["units"][0]["class_id" if prefix else "class"]) == ("q2", "b")
     assert (verified["period"], verified["units"]) == ("q2", scored["units"])
     assert "Quarter 2" in json.dumps(answer("explain", year | {"period": "q2", "unit": "lan"}))
-    assert "period" not in answer("score", year)
+    assert answer("score", year).get("period") is None

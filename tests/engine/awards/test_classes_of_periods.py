@@ -280,3 +280,11 @@ def test_a_quarters_minutes_bear_its_name_and_call_people_people():
     assert "chấm điểm Quý I" in minutes
     assert "2 người đồng hạng" in minutes
     assert "tổng kết" not in minutes
+
+
+def test_the_years_form_of_a_civil_servant_gives_each_quarters_class():
+    standings = cr.score(year(lan=[95, 40, LEAVE, 75]))
+
+    form = words_of(cr.papers(standings, office={"kind": "staff"}, language="en")["mau-02-lan.docx"])
+
+    assert "Quarter 1\n95.00\nTop\nQuarter 2\n40.00\nFailed" in form

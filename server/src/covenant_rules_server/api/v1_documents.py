@@ -188,7 +188,7 @@ class Results(BaseModel):
     covenant: str
     edition: str
     stage: str
-    period: str | None = Field(None, description="Only where a part of the year was scored.")
+    period: str | None = Field(None, description="The part of the year that was scored; null for all of it.")
     illustrative: bool
     units: list[UnitResult]
     warnings: list[Diagnostic]

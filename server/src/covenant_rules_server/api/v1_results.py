@@ -33,7 +33,7 @@ def results_response(standings: cr.Standings, schema: type[documents.Results], r
     receipt = document["receipt"]
     rules = [{"id": rule, "fingerprint": fingerprint} for rule, fingerprint in receipt["rules"].items()]
     envelope = schema.model_validate({**document, **remarks, "units": [], "receipt": {**receipt, "rules": rules}})
-    pieces = _pieces(envelope.model_dump(exclude_unset=True), "units", map(_unit_text, standings, document["units"]))
+    pieces = _pieces(envelope.model_dump(), "units", map(_unit_text, standings, document["units"]))
     if len(document["units"]) * len(standings.covenant.nodes) > MAX_SCORES_HELD:
         return StreamingHttpResponse(pieces, content_type=CONTENT_TYPE)
     return HttpResponse(pieces, content_type=CONTENT_TYPE)
