@@ -73,6 +73,9 @@ WORDED_TOGETHER = {
     covenant.Ranking: "ties",
     covenant.Registration: "ranked bloc merged_in",
     covenant.Registrations: "units",
+    # The words for periods are read in tests/engine/awards/test_classes_of_periods.py.
+    awards.Awards: "periods",
+    awards.PeriodRules: "classes of vetoes vetoed unclassified conditions",
     policy.ClassRule: "points",
     policy.Quota: "use",
     policy.Facts: "groups registered",
@@ -111,7 +114,7 @@ EVIDENCE = {
     awards.Awards: "facts",
     policy.Facts: "violations earlier reports staff people proposed ballots withdrawn disqualified exceptions decided",
 }
-NOT_WRITTEN = {policy.Policy, policy.Office, policy.Share, policy.Base}
+NOT_WRITTEN = {policy.Policy, policy.ClassedTerm, policy.Office, policy.Share, policy.Base}
 FACTS = {policy.Violation, policy.Earlier, policy.Gone, policy.Person, policy.Count, policy.Raised, policy.Decided}
 
 
