@@ -97,7 +97,7 @@ class PeriodBuilder(LineBuilder):
         if out_of_force:
             # These are built too, since all periods must have the same nodes, lines and steps.
             for content in covenant.contents:
-                self.content(content, covenant.combine)
+                self.content(content, covenant)
         parts = self._build_table(table_of(covenant, self.period))
         for node_id in out_of_force:
             self._leave_out(covenant.nodes[node_id])
