@@ -20,6 +20,7 @@ from attrs import evolve, field, fields, frozen
 
 from covenant_rules._common.language import Language, Text, number_text, word, words
 from covenant_rules._compiler.covenant.standard_points import with_standards_of_posts
+from covenant_rules._compiler.covenant.tables import with_tables
 from covenant_rules._engine.compiled.bloc import Bloc, Filling, Registration, Report, fill
 from covenant_rules._engine.compiled.covenant import (
     Computed,
@@ -31,7 +32,9 @@ from covenant_rules._engine.compiled.covenant import (
     Source,
     TieBreaker,
 )
+from covenant_rules._engine.compiled.dated_criteria import changes_its_table
 from covenant_rules._engine.compiled.no_work import line_formula
+from covenant_rules._engine.compiled.posts import may_be_claimed
 from covenant_rules._engine.compiled.switches import Role, split_variable_name
 from covenant_rules._engine.formula.quantity import Measure, Quantity
 from covenant_rules._engine.formula.table import Band, Table
@@ -94,10 +97,12 @@ _IGNORED_FIELDS = {
     "headings",
     "source",
     "unranked_because",
+    "ranked_before",
     "wording",
     "documents",
     "ready",
     "themed",
+    "_only_posts_drop",
     "_surplus",
     "_share",
 }
@@ -153,7 +158,9 @@ class _Walk:
         # Dropped measures stay, since lines that are not changed yet may read them.
         measures = {**old.covenant.measures, **new.covenant.measures}
         covenant = self.item(old.covenant, evolve(new.covenant, measures=measures), where="")
-        covenant = with_standards_of_posts(covenant)  # these follow from the points and the posts
+        # The standards follow from the points, the posts and the dates of the criteria.
+        with_standards = with_tables if changes_its_table(covenant) else with_standards_of_posts
+        covenant = with_standards(covenant)
 
         # Note for each slot whose scoring rule differs whether the new rule was taken just now.
         # The lines with which units filled that slot must then follow, without being listed as changes of their own.
@@ -182,7 +189,10 @@ class _Walk:
             old_value, new_value = getattr(old, name), getattr(new, name)
             if old_value == new_value or (kind is Line and name in _FORMULA_FIELDS):
                 continue  # the fields that make a line's formula only change together, below
-            if name in _ABOUT_MEMBERS:  # a list of further items, such as a content's criteria
+            if name == "not_applicable" and not (may_be_claimed(old) or may_be_claimed(new)):
+                # Nobody wrote this. It follows from posts or dates, and does nothing without them.
+                updates[name] = old_value or new_value
+            elif name in _ABOUT_MEMBERS:  # a list of further items, such as a content's criteria
                 updates[name] = self.members(old, new, name, unit_prefix, criterion)
             elif type(old_value) in (Limits, Rounding, Ranking):  # compared field by field
                 updates[name] = self.item(old_value, new_value, where)

@@ -71,8 +71,11 @@ WORDED = {
 # These cannot change without another key, or need other years. The tests below read their words.
 WORDED_TOGETHER = {
     covenant.Ranking: "ties",
-    covenant.Registration: "ranked bloc",
+    covenant.Registration: "ranked bloc merged_in",
     covenant.Registrations: "units",
+    # The words for periods are read in tests/engine/awards/test_classes_of_periods.py.
+    awards.Awards: "periods",
+    awards.PeriodRules: "classes of vetoes vetoed unclassified conditions",
     policy.ClassRule: "points",
     policy.Quota: "use",
     policy.Facts: "groups registered",
@@ -83,7 +86,7 @@ WORDED_TOGETHER = {
 IN_THE_TABLE_OF_CRITERIA = {
     covenant.Covenant: "contents combine limits measures",
     covenant.Content: "points criteria combine weight limits not_applicable",
-    covenant.Criterion: "points graded like rule with from round_to lines combine weight limits not_applicable criteria use indicator",
+    covenant.Criterion: "points graded like rule with from round_to lines combine weight limits not_applicable criteria use indicator valid",
     covenant.Indicator: "figure better",
     terms.Slot: "with",
     covenant.Limits: "bonus penalty net ceiling floor",
@@ -111,7 +114,7 @@ EVIDENCE = {
     awards.Awards: "facts",
     policy.Facts: "violations earlier reports staff people proposed ballots withdrawn disqualified exceptions decided",
 }
-NOT_WRITTEN = {policy.Policy, policy.Office, policy.Share, policy.Base}
+NOT_WRITTEN = {policy.Policy, policy.ClassedTerm, policy.Office, policy.Share, policy.Base}
 FACTS = {policy.Violation, policy.Earlier, policy.Gone, policy.Person, policy.Count, policy.Raised, policy.Decided}
 
 

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Sequence
 from fractions import Fraction
+from functools import partial
 from typing import TYPE_CHECKING
 
 from attrs import evolve
@@ -22,7 +23,7 @@ from covenant_rules._compiler.covenant.like import copy_criterion
 from covenant_rules._compiler.covenant.lines import compile_lines
 from covenant_rules._compiler.covenant.measures import compile_source
 from covenant_rules._compiler.covenant.nesting import check_headings, scored_criteria, walk_criteria
-from covenant_rules._compiler.covenant.posts import check_posts
+from covenant_rules._compiler.covenant.posts import check_points_for_other_posts, check_posts
 from covenant_rules._compiler.covenant.ready import (
     bonus_shares,
     compile_indicator,
@@ -33,6 +34,12 @@ from covenant_rules._compiler.covenant.slot_rules import checked_rule
 from covenant_rules._compiler.covenant.standard_points import (
     with_full_means,
     with_standards_of_posts,
+)
+from covenant_rules._compiler.covenant.tables import (
+    check_dates_of_criteria,
+    check_equal_totals,
+    check_tie_breakers,
+    with_tables,
 )
 from covenant_rules._compiler.covenant.wholes import part_whole_pairs
 from covenant_rules._compiler.structuring import build_from_shape
@@ -46,6 +53,7 @@ from covenant_rules._engine.compiled.covenant import (
     TieBreaker,
     lines_of,
 )
+from covenant_rules._engine.compiled.dated_criteria import changes_its_table
 from covenant_rules._engine.compiled.posts import Posts, dropped_for_other_posts
 from covenant_rules._engine.formula.quantity import Measure, Quantity, Unit, unambiguous_text
 from covenant_rules._engine.model import covenant as shapes
@@ -138,12 +146,21 @@ def build_covenant(shape: shapes.Covenant, scope: LineScope) -> Covenant | None:
         parts=tuple(part_whole_pairs(scope)),
     )
     check_posts(covenant, problems)
+    if not changes_its_table(covenant):
+        check_points_for_other_posts(covenant, problems)
     # A stage may correct another, but that chain must not lead back to itself.
     for stage in covenant.corrects:
         if stage_key(stage) in corrected_stages(stage, covenant.corrects):
             problems.add(STAGE_CORRECTS_ITSELF, ("corrects", stage), stage=stage)
+    check_dates_of_criteria(covenant, problems)
     if not stops_reading(problems.diagnostics):
         check_best_parts(covenant, problems)
+        if changes_its_table(covenant):
+            covenant = with_tables(covenant, partial(with_full_means, problems=problems))
+            check_points_for_other_posts(covenant, problems)
+            check_equal_totals(covenant, problems)
+            check_tie_breakers(covenant, problems)
+            return covenant
         covenant = with_full_means(covenant, problems)
     return with_standards_of_posts(covenant) if covenant.posts else covenant
 

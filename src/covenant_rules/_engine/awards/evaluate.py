@@ -166,13 +166,19 @@ def _who_is_in_band(
     facts: Facts, condition: Measured, award: str, everybody: AbstractSet[str]
 ) -> Truth:
     """Return whose number lies in the band of *condition*; a range that reaches beyond it is only possible."""
-    values = facts.column(condition, award)
-    possible = {who for who in values.keys() & everybody if condition.band.meets(values[who])}
-    with_range = [who for who in possible if values[who].exact is None]
-    may_miss = {
-        who for beyond in outside(condition.band) for who in with_range if beyond.meets(values[who])
-    }
-    return Truth(possible - may_miss, possible, partial(facts.measured, condition, award))
+    if (condition, award) not in facts.in_band:
+        values = facts.column(condition, award)
+        meeting = frozenset(who for who, value in values.items() if condition.band.meets(value))
+        with_range = [who for who in meeting if values[who].exact is None]
+        may_miss = {
+            who
+            for beyond in outside(condition.band)
+            for who in with_range
+            if beyond.meets(values[who])
+        }
+        facts.in_band[condition, award] = (meeting - may_miss, meeting)
+    sure, possible = facts.in_band[condition, award]
+    return Truth(sure & everybody, possible & everybody, partial(facts.measured, condition, award))
 
 
 def _who_has_fact(facts: Facts, condition: Marked, everybody: AbstractSet[str]) -> Truth:
@@ -295,6 +301,12 @@ def _earns_at_most(policy: Policy, start: int, position: int) -> Condition:
 
 def entry_condition(policy: Policy, rule: ClassRule) -> Condition:
     """Return the condition for being considered for a class: by points, by a decision, or by moving down to it."""
+    moved_down = Marked("fallen", (rule.id,))
+    return AnyOf((direct_entry_condition(policy, rule), moved_down))
+
+
+def direct_entry_condition(policy: Policy, rule: ClassRule) -> Condition:
+    """Return the condition that a unit's points, or a decision, lead to a class."""
     higher_classes = policy.classes[: policy.classes.index(rule)]
     has_higher_points = (Measured("points", higher.points) for higher in higher_classes)
     # Points lead to this class only if the unit may have a class, is not vetoed, and has no higher class's points.
@@ -302,8 +314,7 @@ def entry_condition(policy: Policy, rule: ClassRule) -> Condition:
     directly: Condition = AllOf((Measured("points", rule.points), Not(excluded)))
     if policy.year.decided:  # where a meeting decided a unit's class, its points do not count
         directly = AnyOf((AllOf((directly, Not(DECIDED))), Marked("decided", (rule.id,))))
-    moved_down = Marked("fallen", (rule.id,))
-    return AnyOf((directly, moved_down))
+    return directly
 
 
 def candidate_condition(policy: Policy, rule: ClassRule | AwardRule) -> Condition:

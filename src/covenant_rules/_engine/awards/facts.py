@@ -12,7 +12,7 @@ from functools import cached_property
 from attrs import evolve, field, frozen
 
 from covenant_rules._common.language import Text
-from covenant_rules._engine.awards.entrants import EXEMPT, POST
+from covenant_rules._engine.awards.entrants import EXEMPT, IN_FORCE, POST
 from covenant_rules._engine.awards.numbers import Numbers
 from covenant_rules._engine.awards.phrases import (
     Fragment,
@@ -24,10 +24,18 @@ from covenant_rules._engine.awards.phrases import (
 )
 from covenant_rules._engine.awards.post_groups import posts_as_groups, posts_held
 from covenant_rules._engine.compiled.bloc import Links
+from covenant_rules._engine.compiled.dated_criteria import parts_never_in_force
 from covenant_rules._engine.compiled.posts import lacking_parts
 from covenant_rules._engine.formula.interval import Interval
-from covenant_rules._engine.model.conditions import AllOf, Marked, Measured, walk_condition
+from covenant_rules._engine.model.conditions import (
+    AllOf,
+    InPeriods,
+    Marked,
+    Measured,
+    walk_condition,
+)
 from covenant_rules._engine.model.policy import ALL, AwardRule, Ballot, ClassRule, Due, Policy
+from covenant_rules._engine.scoring.evidence import evidence_of
 from covenant_rules._engine.scoring.scorecard import Scorecard
 from covenant_rules._engine.scoring.standing import Result, Standings
 
@@ -66,6 +74,7 @@ class Facts:
     Attributes:
         units: the unit of every unit and person; a unit is its own.
         recorded: what is on record, by its sort and by whom it is about.
+        in_band: who surely and who possibly meets each condition on a number, by that and the award. Copies share it.
     """
 
     policy: Policy
@@ -73,6 +82,7 @@ class Facts:
     units: Mapping[str, str]
     numbers: Numbers
     recorded: dict[str, dict[str, tuple[Fact, ...]]] = field(factory=dict)
+    in_band: dict[tuple[Measured, str], tuple[frozenset[str], frozenset[str]]] = field(factory=dict)
 
     @classmethod
     def of(cls, policy: Policy, standings: Standings) -> Facts:
@@ -117,6 +127,8 @@ class Facts:
 
     def column(self, condition: Measured, award: str) -> Mapping[str, Interval]:
         """Return the number that *condition* tests, by unit; ranks follow withdrawals from *award*."""
+        if isinstance(condition, InPeriods):
+            return self.numbers.term_classes.column(condition)
         return self.numbers.column(condition.what, _name_of(condition, award))
 
     def measured(self, condition: Measured, award: str, who: str) -> tuple[Fact, ...]:
@@ -127,6 +139,9 @@ class Facts:
         value = self.column(condition, award).get(who)
         if value is None:
             return ()
+        if isinstance(condition, InPeriods):
+            terms = self.numbers.term_classes.describe(who, condition)
+            return (Fact(who, condition.what, ", ".join(condition.classes), value, terms),)
         name = _name_of(condition, award)
         description = self.numbers.describe(who, condition.what, name)
         linked = self.standings.bloc.links.figures_of(who, self.standings.stage)
@@ -201,21 +216,23 @@ def _exemptions(policy: Policy, numbers: Numbers) -> Iterator[Fact]:
 
 
 def _post_facts(policy: Policy, standings: Standings) -> Iterator[Fact]:
-    """Yield a fact for each part that a rule asks a post to have, and each unit that has it in a period that counts."""
+    """Yield a fact for each part that a rule asks a post or table to have, and each unit that has it in some period."""
     parts = {
-        part: phrase("asks_post", Item(part))
+        (condition.what, part): phrase(f"asks_{condition.what}", Item(part))
         for rule in (*policy.decisions, *policy.unclassified)
         for condition in walk_condition(AllOf(rule.when))
-        if isinstance(condition, Marked) and condition.what == POST
+        if isinstance(condition, Marked) and condition.what in (POST, IN_FORCE)
         for part in condition.names
     }
     if not parts:
         return
     for result in standings:
         lacking = lacking_parts(standings.covenant, posts_held(standings, result.unit))
-        for part, description in parts.items():
+        evidence = evidence_of(standings.bloc, standings.stage).of(result.unit)
+        lacking |= parts_never_in_force(standings.covenant, evidence.participation.counted_periods)
+        for (sort, part), description in parts.items():
             if part not in lacking:
-                yield Fact(result.unit, POST, part, YES, description)
+                yield Fact(result.unit, sort, part, YES, description)
 
 
 def _post_group_facts(policy: Policy, standings: Standings) -> Iterator[Fact]:

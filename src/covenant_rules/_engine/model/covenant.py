@@ -141,6 +141,7 @@ class Criterion:
         indicator: a figure of your own that is scored against the target in *with_*.
         review: how far its rule was checked against *wording*; loading warns while that is open.
         documents: what units are asked to hand in as proof. Forms and the covenant print it; nothing enforces it.
+        valid: its days, where the table changes during the year. Other periods are scored without it.
 
     >>> import covenant_rules as cr
     >>> cr.Criterion("1.1", "Dự họp", 4, graded=1).points
@@ -174,6 +175,7 @@ class Criterion:
     review: Review | None = field(default=None, kw_only=True)
     indicator: Indicator | None = field(default=None, kw_only=True)
     documents: str | None = field(default=None, kw_only=True)
+    valid: Dates = field(default=ALWAYS, kw_only=True)
 
     __repr__ = brief_repr
 
@@ -464,6 +466,7 @@ class Registration:
         shares: the per cent that it took over of each divided unit, by id.
         bloc: the bloc within which it is ranked, where a covenant scores several.
         post: a person's post, or the posts by the period in which each begins.
+        merged_in: the period from which the merger counts. The former units are then listed too, and end before it.
 
     >>> from covenant_rules import model
     >>> police = model.Registration("cong-an", "Công an tỉnh", targets={"1.1": {"target": 75}})
@@ -491,6 +494,7 @@ class Registration:
     post: Free | None = field(
         default=None, converter=as_given, eq=to_optional_plain, metadata=REVIEWED
     )
+    merged_in: Id | None = field(default=None, metadata=ONE_YEAR, kw_only=True)
 
     __repr__ = brief_repr
 

@@ -152,6 +152,8 @@ def combined(
 
     *above* has the limits of the covenant around a content.
     """
+    if not children:  # none is in force in this period
+        return NOTHING
     if parent.combine is Combine.SUM:
         return summed(child.parts for child in children)
     if parent.combine is Combine.MEAN:

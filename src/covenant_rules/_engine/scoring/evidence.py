@@ -30,6 +30,7 @@ from covenant_rules._engine.compiled.bloc import (
     Report,
     all_targets,
     fill,
+    is_before_merger,
     registration_facts,
     shared_covenant,
 )
@@ -59,6 +60,7 @@ from covenant_rules._engine.scoring.entered_points import Amounts
 from covenant_rules._engine.scoring.participation import (
     criteria_under,
     has_row_for,
+    is_read_in,
     participation_of,
 )
 
@@ -276,6 +278,8 @@ class UnitEvidence:
         merged = {}
         for name in dict.fromkeys(name for figures in reports for name in figures):
             measure = self.shared_covenant.measures.get(name.partition("@")[0])
+            if is_before_merger(name, self.shared_covenant, self.registration):
+                continue
             if measure and measure.merge and all(name in figures for figures in reports):
                 values = [figures[name] for figures in reports]
                 merged[name] = merged_value(measure.merge, values, shares)
@@ -347,9 +351,9 @@ class UnitEvidence:
         is_of_uncounted_period = measure.endswith(self.uncounted_period_suffixes)
         if is_of_uncounted_period or not self.participation.counted_periods:
             return False
+        if not is_read_in(period or None, name, self.shared_covenant):
+            return True  # no line uses the measure, so no exemption bears on it
         applying_lines = self.participation.lines_using(name, period or None)
-        if applying_lines is None:  # no line ever uses the measure, so no exemption bears on it
-            return True
         if not applying_lines:  # some lines use the measure, but none applies to this unit
             return False
         rejected = self.report.invalid.keys() & underlying_measures(measure, self.shared_covenant)

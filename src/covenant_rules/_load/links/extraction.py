@@ -14,6 +14,7 @@ from covenant_rules._common.language import Text, word
 from covenant_rules._common.names import NameIndex
 from covenant_rules._common.semantics import undone
 from covenant_rules._compiler.covenant.standard_points import has_scale_beyond_any_post
+from covenant_rules._compiler.covenant.tables import check_cover
 from covenant_rules._compiler.documents.problems import PathKey, Problems
 from covenant_rules._engine.awards.conclude import Conclusions, apply_policy, conclude_as_decided
 from covenant_rules._engine.awards.evaluate import State
@@ -21,6 +22,7 @@ from covenant_rules._engine.awards.facts import MAYBE, NO, YES
 from covenant_rules._engine.awards.numbers import Numbers
 from covenant_rules._engine.compiled.bloc import BUILT_IN_MEASURES, all_measures_of
 from covenant_rules._engine.compiled.covenant import Content, Covenant
+from covenant_rules._engine.compiled.dated_criteria import changes_its_table
 from covenant_rules._engine.compiled.links import EarlierAward, Extract, ResultColumn, column_key
 from covenant_rules._engine.compiled.posts import (
     points_of_fullest_post,
@@ -45,6 +47,7 @@ NO_SCALE = "E456"
 WRONG_RECIPIENTS = "E457"
 SCALE_OF_ALL_POSTS = "E306"
 READS_SUM_OF_POSTS = "E614"
+PERIOD_AS_EARLIER_YEAR = "E868"
 
 DECISIONS = (Take.CLASS, Take.AWARD)
 
@@ -88,6 +91,8 @@ def extract_results(standings: Standings, shape: Links, name: str, problems: Pro
     award_titles: dict[str, Text] = {}
     people_titles: dict[str, Text] = {}
     if conclusions is not None and year is not None and name in shape.earlier:
+        if conclusions.policy.periods:  # January's class is not last year's
+            problems.add(PERIOD_AS_EARLIER_YEAR, ("earlier",), source=name, title=covenant.title)
         history = tuple(_history(conclusions, year))
         # Before this fix, links paired by id and needed no titles.
         if not undone("linked-by-title"):
@@ -143,6 +148,7 @@ def extract_columns(
         if name not in link.from_:
             continue
         _check_standard_of_posts(standings.covenant, link, name, path, problems)
+        _check_dates_of_part(standings.covenant, link, name, path, problems)
         periods = _periods_taken(link, standings.covenant)
         with problems.collecting_errors((*path, "of")):
             # A class or an award is of the whole year, so it has one column whatever the periods.
@@ -154,7 +160,7 @@ def extract_columns(
                 key = column_key(period_link)
                 is_combined = key in combined_keys
                 column = _score_column(standings, period_link, name, is_combined=is_combined)
-                covered = _periods_covered(period_link, standings.covenant, name)
+                covered = periods_covered(period_link, standings.covenant, name)
                 columns[key] = without_gaps_of_unclassified(column, standings, covered)
             if link.period == EACH_PERIOD:
                 # One more column has only a title for all periods, so that accounts name it once.
@@ -185,6 +191,18 @@ def _check_standard_of_posts(
                 )
 
 
+def _check_dates_of_part(
+    covenant: Covenant, link: Link, source: str, path: PathKey, problems: Problems
+) -> None:
+    """Refuse a *link* to a content or criterion that was in force for only a part of the source's year."""
+    if link.take in (Take.POINTS, Take.PERCENT) and link.of and changes_its_table(covenant):
+        with suppress(SpecError):  # an unknown name is reported with its column
+            titles = {name: node.title for name, node in covenant.nodes.items()}
+            part = _require_id(link.of[0], titles, source)
+            scored = [period.id for period in covenant.periods if period.weight]
+            check_cover([part], covenant, scored, (*path, "of"), problems)
+
+
 def _periods_taken(link: Link, covenant: Covenant) -> list[str | None]:
     """Return the periods of a source with this *covenant* whose results *link* takes; None is the whole year."""
     if link.period != EACH_PERIOD or not covenant.periods:
@@ -194,7 +212,7 @@ def _periods_taken(link: Link, covenant: Covenant) -> list[str | None]:
     return list(terms_of(covenant))  # totals exist for spans of periods too, such as quarters
 
 
-def _periods_covered(link: Link, covenant: Covenant, source: str) -> Sequence[str | None]:
+def periods_covered(link: Link, covenant: Covenant, source: str) -> Sequence[str | None]:
     """Return the periods that make up the one result which *link* takes, such as the months of a quarter."""
     if link.take is Take.FIGURE:
         period = _figure_key(link, covenant, source).partition("@")[2]

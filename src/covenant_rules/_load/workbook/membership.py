@@ -18,13 +18,13 @@ def resolve_post(post: Any, covenant: Mapping[str, Any]) -> Any:
     """Return *post* with the ids of posts and periods; what is unknown is left for the loader to report."""
     if isinstance(post, dict):  # a line `period: post` for each period
         return {
-            _period_id(period, covenant): resolve_post(name, covenant)
+            period_id(period, covenant): resolve_post(name, covenant)
             for period, name in post.items()
         }
     return _spelt_as(post, covenant.get("posts") or ()) if isinstance(post, str) else post
 
 
-def _period_id(name: str, covenant: Mapping[str, Any]) -> str:
+def period_id(name: str, covenant: Mapping[str, Any]) -> str:
     """Return the id of the period whose title is *name*, in any language; else *name* itself."""
     for period in covenant.get("periods") or ():
         title = period.get("title") if isinstance(period, dict) else None
@@ -58,7 +58,12 @@ def join_groups(unit: dict[str, Any], policy: dict[str, Any], id_for: Callable[[
     names = unit.pop(MEMBER_OF, [])
     for name in names if isinstance(names, list) else [names]:
         groups = groups_of(policy)
-        members = groups.setdefault(_spelt_as(id_for(str(name)), groups), [])
+        # In `leaders@q3..q4`, the group's name is followed by the periods in which this list holds.
+        group, at_sign, periods = (
+            str(name).partition("@") if "periods" in policy else (name, "", "")
+        )
+        key = _spelt_as(id_for(str(group).strip()), groups) + at_sign + periods.strip()
+        members = groups.setdefault(key, [])
         if isinstance(members, list) and unit["unit"] not in members:
             members.append(unit["unit"])
 

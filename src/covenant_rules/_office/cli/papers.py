@@ -40,7 +40,7 @@ from covenant_rules._load.office import find_office_file, read_office
 from covenant_rules._load.year_files import Files
 from covenant_rules._office.backups import write_document
 from covenant_rules._office.cli.blocs import opened
-from covenant_rules._office.cli.options import Folder, Lang, Reports, Stage
+from covenant_rules._office.cli.options import Folder, Lang, Period, Reports, Stage
 from covenant_rules._office.cli.screen import (
     CLEAN,
     backing_up,
@@ -63,7 +63,7 @@ def papers_command(  # noqa: PLR0913  (each is an option of the command)
     out: Path,
     only: str = "",
     stage: Stage = None,
-    period: str | None = None,
+    period: Period = None,
     reports: Reports = None,
     previous: Annotated[tuple[Path, ...], Parameter(negative="", show_default=False)] = (),
     office: Path | None = None,
@@ -83,8 +83,6 @@ def papers_command(  # noqa: PLR0913  (each is an option of the command)
         The folder to write into.
     only
         Only the papers whose names begin like this, such as bien-ban or mau-02.
-    period
-        A part of the year to score alone: a period, q1 to q4, h1, h2, or FIRST..LAST.
     previous
         The folder of the year before, to compare with; repeat it for each bloc.
     office
