@@ -64,6 +64,17 @@ def test_over_covers_the_months_of_one_quarter():
     assert [classes(bloc, term)["lan"] for term in ("q1", "q2", "t4..t6")] == ["top", "failed", "failed"]
 
 
+def test_a_range_may_begin_and_end_with_quarters_of_months():
+    reports = [{"unit": "lan", "period": month, "work": 5 * number} for number, month in enumerate(MONTHS, start=1)]
+    bloc = cr.load(covenant("month"), reports=reports)
+
+    totals = [cr.score(bloc, period=name)["lan"].total for name in ("q2..q4", "q3..q4", "t2..q2")]
+    assert totals == [40, 47.5, 20]  # the means of months 4 to 12, 7 to 12, and 2 to 6
+    for backwards in ("q3..q2", "t5..q1", "q2..t5"):
+        with pytest.raises(cr.ReportError, match="E640"):
+            cr.score(bloc, period=backwards)
+
+
 def test_a_violation_counts_in_its_month_its_quarter_and_the_year():
     veto = {"vetoes": [REPRIMANDED], "vetoed": "failed"}
     facts = m.Facts(violations=[m.Violation("lan", "reprimand", period="Tháng 2")])
