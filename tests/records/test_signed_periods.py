@@ -7,6 +7,7 @@ from tests.support.quarters import ONE_PLACE, QUARTERS, awards, classes, covenan
 
 import covenant_rules as cr
 from covenant_rules import model as m
+from covenant_rules._office.cli import run
 from covenant_rules._records.record import Record, read, serialize_record
 
 RULES = awards(m.PeriodRules(ladder(ONE_PLACE)), m.PeriodRules(ladder(), of=["h1"]), classes=ladder())
@@ -42,6 +43,15 @@ def test_a_quarters_record_verifies_to_that_quarter():
     assert document["format"] == "covenant-rules-record/3"
     assert document["parts"]["decision"]["value"] == {"stage": "final", "period": "q1"}
     assert document["parts"]["signed"]["value"] == {"covenant 2026-01-01": {"q1": {"lan": "96 top", "minh": "93 good"}}}
+
+
+def test_somebody_on_leave_is_not_shown_with_zero_points(tmp_path, capsys):
+    leave = {"unit": "lan", "not_applicable:@q2": "yes", "note": "Sick leave"}
+    path = tmp_path / "q2.json"
+    path.write_bytes(signed(year(RULES, lan=[96], minh=[93, 93], more=[leave]), "q2"))
+
+    assert run(["verify", str(path), "--lang", "en"]) == 0
+    assert "lan: rank —, — points" in capsys.readouterr().out
 
 
 def test_a_chain_without_periods_keeps_its_format():

@@ -16,6 +16,7 @@ from covenant_rules._common.diagnostics import CovenantError, Diagnostic, Severi
 from covenant_rules._common.language import Language, Text, key_for_count, say, word
 from covenant_rules._engine.awards.evaluate import State
 from covenant_rules._engine.rules.registry import Registry
+from covenant_rules._engine.scoring.scorecard import Status
 from covenant_rules._records.chain import read_record
 from covenant_rules._records.installed import versions_of
 from covenant_rules._records.nearby_sources import find_sources
@@ -208,7 +209,8 @@ def _outcomes(results: Json, language: Language) -> dict[str, str]:
     outcomes = defaultdict[str, list[str]](list)
     for unit in _objects(results, "units"):
         total = _points(unit.get("total"), language)
-        if unit.get("total") is None:  # it is not decided, so its range is shown
+        # An undecided total shows its range. One who was on leave has none, and must not seem to have 0 points.
+        if unit.get("total") is None and unit.get("status") != Status.NOT_CLASSIFIED:
             total = f"{_points(unit.get('low'), language)}..{_points(unit.get('high'), language)}"
         outcome = say("verify.outcome", language, _text(unit.get("rank")), total)
         outcomes[str(unit.get("unit"))].append(outcome)

@@ -19,6 +19,7 @@ from covenant_rules._engine.compiled.covenant import (
     Effect,
     own_measures,
 )
+from covenant_rules._engine.compiled.dated_criteria import table_of
 from covenant_rules._engine.compiled.switches import (
     Role,
     id_at_period,
@@ -65,7 +66,7 @@ class Division:
         node_id, _, period = key.partition("@")
         self.key = key
         self.row = row
-        self.node = covenant.nodes[node_id]
+        self.node = table_of(covenant, period or None).nodes.get(node_id, covenant.nodes[node_id])
         self.entered = switch_symbol(Role.STATED, row, quantity=STATED_POINTS)
         self.earned = earned_amounts(covenant, self.node, period or None, inside)
         before_limits = self.earned

@@ -363,7 +363,6 @@ def earned_amounts(
     covenant: Covenant, node: Content | Criterion, period: str | None, inside: frozenset[str]
 ) -> Amounts:
     """Return what *node* earns in one period by its figures, and by the points that are entered *inside* it."""
-    node = table_of(covenant, period).nodes.get(node.id, node)
     applying = evolve(node, not_applicable=None)  # entered points lift an exemption
 
     def build(*, without_bonus: bool) -> Parts:
