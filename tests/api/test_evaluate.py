@@ -70,10 +70,10 @@ def test_a_wrong_figure_is_named(figures, code, path):
 
 
 def test_a_warning_that_bears_on_the_points_is_part_of_the_text():
-    result = cr.evaluate(ON_TIME, {"value": 0.95, "note": "checked"})
+    result = cr.evaluate(ON_TIME, {"agreed:1.1": 70, "note": "The council"})
 
-    assert [warning.code for warning in result.warnings] == ["W503"]
-    assert "W503" in result.text("en")
+    assert [warning.code for warning in result.warnings] == ["W645"]
+    assert "W645" in result.text("en")
 
 
 def test_a_covenant_in_any_form_gives_the_rounded_total():

@@ -29,6 +29,8 @@ FORGETFUL = cr.covenant_of("Covenant", [FILES, ONLY_PENALTY])
 BY_TARGET = evolve(FILES, rule="core.banded", with_={"table": {"<= 0.9": 60, "> 0.9": 0}})
 IN_PERCENT = {"files": m.Measure("Files", "percent", low=0, high=100, decimals=2)}
 DOUBTFUL = cr.covenant_of("Covenant", [BY_TARGET, LATE], measures=IN_PERCENT)
+FROM_TWENTY = evolve(BY_TARGET, with_={"table": {">= 20": 60, "< 20": 0}})
+LOW_BAR = cr.covenant_of("Covenant", [FROM_TWENTY, LATE], measures=IN_PERCENT)
 PERSON = "Person Seven"
 
 
@@ -84,8 +86,8 @@ def test_advice_is_logged_once_and_in_full(route, tmp_path):
 def test_a_slip_in_a_figure_is_logged_once_without_its_unit_and_value(route, tmp_path):
     with logged_texts() as texts:
         for rate in (0.45, 0.35):
-            if route == "evaluate":  # alone, only a figure from 0.5 is in doubt, and it needs a note to be read
-                cr.evaluate(RIGHT, {"files": rate + 0.5, "late": 3, "note": "checked"})
+            if route == "evaluate":  # alone, only a figure from 0.5 is in doubt, and only a low bar lets it be read
+                cr.evaluate(LOW_BAR, {"files": rate + 0.5, "late": 3})
             else:
                 ROUTES[route](RIGHT, rate, tmp_path)
 
@@ -275,12 +277,12 @@ def test_a_plain_script_sees_the_log_on_stderr():
     script = (
         "import covenant_rules as cr\n"
         "rate = cr.Criterion('rate', 'Rate', 60, rule='core.percentage')\n"
-        "print(cr.evaluate(rate, {'value': 0.95, 'note': 'checked'}).decimal)"
+        "print(cr.evaluate(rate, {'agreed:rate': 70, 'note': 'The council'}).decimal)"
     )
     done = subprocess.run([sys.executable, "-c", script], capture_output=True, encoding="utf-8", check=True)
 
-    assert done.stdout.strip() == "0.57"
-    assert done.stderr.startswith("warning[W503]")
+    assert done.stdout.strip() == "70.00"
+    assert done.stderr.startswith("warning[W645]")
 
 
 def test_a_right_program_has_no_warning_at_all():
