@@ -31,10 +31,10 @@ def always_agreeable(covenant: Covenant, row: str) -> Interval:
         role, _key = split_variable_name(symbol.name)
         if role in (Role.APPLIES, Role.IN_FORCE, Role.PRESENT):
             without_exemptions[symbol.name] = SWITCH_ON
-        elif role is None:
+        elif role in (None, Role.TARGET):
             unlimited_figures[symbol.name] = Interval(symbol.quantity.range.low, None)
     (possible,) = formulas.open_ranges.of_results(without_exemptions)
-    # Only a cap keeps the points finite if the figures have no upper limits.
+    # Only a cap keeps the points finite if figures and registered targets have no upper limits.
     (capped,) = formulas.open_ranges.of_results(without_exemptions | unlimited_figures)
     standard = covenant.nodes[row.partition("@")[0]].points
     # A row of bonuses or penalties alone has no standard, and is measured by the covenant's largest criterion.
