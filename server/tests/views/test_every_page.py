@@ -51,7 +51,7 @@ def copied_year():
 
 def year_with_a_merger():
     head, bloc = first_year()
-    head.change("setup/units/xa-moi/merger", {"former:xa-an": "on"})
+    head.change("setup/units/xa-moi/merger", {"former:xa-binh": "on"})
     return head, bloc
 
 

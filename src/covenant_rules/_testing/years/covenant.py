@@ -270,7 +270,6 @@ def _draw_criterion(drawing: Drawing, name: str, combines_above: Sequence[str]) 
     # The texts for people come with the owner. They have no draw of their own, so that each seed keeps its year.
     if "owner" in criterion:
         criterion["wording"] = "- Từ 90% trở lên: 2 điểm\n- Dưới 90%: 0"
-        criterion["review"] = {"open": {"vi": "Dưới 90% thì sao?", "en": "And below 90 %?"}}
         if remainder % 2:  # with characters that mean something to Excel, XML and templates
             criterion["documents"] = "- Báo cáo ngày 15/11/2025\n=Biên bản <họp> & {{ ảnh }}"
     kind = tape.of(KINDS_OF_CRITERIA)
