@@ -253,6 +253,8 @@ def outdated_question(criterion: Criterion, covenant: Covenant) -> Text | None:
 
     The question is a measure's title or level, such as `Nộp chậm trừ 2 điểm` (late: less 2) for a line that takes 1.
     """
+    # A level may quote the penalty that another line takes inside it.
+    of_all_lines = {amount for line in criterion.lines for amount in _amounts(line, criterion)}
     for line in criterion.lines:
         settings = {*_amounts(line, criterion), *_thresholds(line)}
         for name in line.measures:
@@ -261,7 +263,8 @@ def outdated_question(criterion: Criterion, covenant: Covenant) -> Text | None:
                 continue
             for text in (declared_title(measure).vi, *measure.quantity.names):
                 amounts = set(_numbers(_SIGNED_AMOUNT, text))
-                if amounts and amounts.isdisjoint(settings | _constants(criterion.lines)):
+                fitting = settings | of_all_lines if text in measure.quantity.names else settings
+                if amounts and amounts.isdisjoint(fitting | _constants(criterion.lines)):
                     applied = _listed(settings - {0})
                     return word("rule_review.question_differs").filled(text, applied)
     return None
