@@ -7,6 +7,7 @@ and why; what they say is never rewritten.
 from __future__ import annotations
 
 from collections.abc import Collection
+from datetime import timedelta
 from secrets import token_urlsafe
 from typing import Any, ClassVar, Self
 
@@ -35,8 +36,11 @@ class Member(AbstractBaseUser):
 
     def save(self, *args: Any, **kwargs: Any) -> None:
         """Save the account. A new password ends every link that was made to reset the old one."""
-        if self.pk and Member.objects.filter(pk=self.pk).exclude(password=self.password).exists():
+        if not self.pk and self.password:  # a restore may have removed an earlier account of this name
+            Revocation.supersede(f"password {self.name}", self.password)
+        elif Member.objects.filter(pk=self.pk).exclude(password=self.password).exists():
             Invitation.objects.filter(account=self).delete()
+            Revocation.record(f"password {self.name}", self.password)
         super().save(*args, **kwargs)
 
     def get_session_auth_hash(self) -> str:
@@ -200,6 +204,36 @@ class Membership(models.Model):
 
     class Meta:
         ordering = ("pk",)
+
+
+class Revocation(models.Model):
+    """A password, link, role or token that was ended. A restore adds to this table, and never empties it.
+
+    *subject* names the access alike in every backup, and *successor* is what has stood in its place since *at*.
+    `state/revocations.py` describes both.
+    """
+
+    subject = models.TextField(unique=True)
+    successor = models.TextField(blank=True)
+    at = models.DateTimeField()
+
+    @classmethod
+    def record(cls, subject: str, successor: str = "") -> None:
+        """Note that *subject* is ended or replaced now."""
+        if not cls.supersede(subject, successor):
+            cls.objects.create(subject=subject, successor=successor, at=now())
+
+    @classmethod
+    def supersede(cls, subject: str, successor: str) -> bool:
+        """Give *subject* a new successor if it was ever ended, and say whether it was."""
+        revocation = cls.objects.filter(subject=subject).first()
+        if revocation is None:
+            return False
+        revocation.successor = successor
+        # A restore keeps the later of two rows, also where the computer's clock has been set back.
+        revocation.at = max(now(), revocation.at + timedelta(microseconds=1))
+        revocation.save()
+        return True
 
 
 class Act(models.Model):
