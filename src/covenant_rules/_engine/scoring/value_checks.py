@@ -12,7 +12,6 @@ from fractions import Fraction
 
 from attrs import define
 
-from covenant_rules._common.frozen import FrozenDict
 from covenant_rules._common.memo import once_per_value
 from covenant_rules._engine.compiled.bloc import covenant_with_empty_slots
 from covenant_rules._engine.compiled.covenant import Computed, Covenant, Criterion, PartOf, Source
@@ -98,16 +97,16 @@ def checks_of(covenant: Covenant) -> tuple[Sequence[ValueCheck], Formulas]:
 def value_checks(covenant: Covenant) -> Sequence[ValueCheck]:
     """Return the checks of computed figures, steps and marks in every period."""
     of_parts = _checks_of_parts(covenant_with_empty_slots(covenant))
-    return checks_in(tuple(covenant.criteria), covenant, covenant.computed, of_parts)
+    return _checks_in(tuple(covenant.criteria), covenant, covenant.computed, of_parts)
 
 
-def checks_in(
+def _checks_in(
     criteria: Sequence[Criterion],
     covenant: Covenant,
-    figures: Mapping[str, Computed] = FrozenDict(),
-    of_parts: Sequence[ValueCheck] = (),
+    figures: Mapping[str, Computed],
+    of_parts: Sequence[ValueCheck],
 ) -> list[ValueCheck]:
-    """Return the checks of some *criteria* and computed *figures* in their order.
+    """Return the checks of the *criteria* and computed *figures* in their order.
 
     A source is checked once, under the name of its first use: by a line, as a computed figure, or as a ratio inside
     one of these. Then follow the checks *of_parts*, that a part does not exceed its whole, and those of entered marks.
