@@ -192,33 +192,75 @@ def _score(
         return _score_task_table(request, source, original, watch, folder)
     try:
         _require_columns(request, source)
-        # Drop totals and extra columns, put ids in place of titles, and give each unit one row.
-        plain = with_ids(without_oddities(source, request.registry), request.bloc)
-        if UNIT in plain.header and _is_read_like_folder(request, plain):
-            is_titled = UNIT not in source.header and not request.bloc.registrations
-            plain = like_folder(plain, is_titled=is_titled)
-        table = table_of(plain, request.registry, request.stage)
-        # A column has one way of reading its cells, which fails if units type its targets in different units.
-        if has_unlike_targets(table.meanings, request.registry.known_columns_by_variant):
-            raise NotPlainError(cause="targets")  # noqa: TRY301
+        plain = _plain_source(request, source)
+        table = _table_of_like_targets(request, plain)
         outcome = _score_stages(request, table, watch, folder)
+        _require_nothing_more_to_say(request, source, plain, table, outcome)
     except NotPlainError as refusal:
-        if refusal.problems and not _slow_way_may_help(source, refusal.problems):
-            raise ReportError(refusal.problems) from None
-        if refusal.problems and source.count >= FEWEST_ROWS:
-            check_header(request, source, original)
+        _raise_if_slow_way_cannot_help(request, source, original, refusal.problems)
         return _fall_back(request, original, refusal.cause)
-    if outcome.may_hold_points and _speaks_of_points(request, source):
-        return _fall_back(request, original, "layout")
-    if plain.like_folder:
-        if _folder_says_more(request, table, outcome):
-            return _fall_back(request, original, "layout")
-        outcome = in_folder_order(outcome, table)
-    elif compares_self_scores(table):
-        outcome = _with_self_score_warnings(request, table, outcome)
+    outcome = _with_warnings_of_folder(request, plain, table, outcome)
     # The slow way may accept cells that columns refused, such as another spelling of a unit's name.
     if plain.like_folder or table.follows_folder or _is_small_enough_to_reread(source, outcome):
         return _improved_by_rereading(request, outcome, table, plain, original) or outcome
+    return outcome
+
+
+def _plain_source(request: Request, source: Source) -> Source:
+    """Return *source* without totals and extra columns, with ids in place of titles, and one row for each unit."""
+    plain = with_ids(without_oddities(source, request.registry), request.bloc)
+    if UNIT in plain.header and _is_read_like_folder(request, plain):
+        is_titled = UNIT not in source.header and not request.bloc.registrations
+        return like_folder(plain, is_titled=is_titled)
+    return plain
+
+
+def _table_of_like_targets(request: Request, plain: Source) -> Table:
+    """Return the table of *plain*, or raise `NotPlainError` if units type one column's targets in different units.
+
+    A column has only one way of reading its cells.
+    """
+    table = table_of(plain, request.registry, request.stage)
+    if has_unlike_targets(table.meanings, request.registry.known_columns_by_variant):
+        raise NotPlainError(cause="targets")
+    return table
+
+
+def _require_nothing_more_to_say(
+    request: Request, source: Source, plain: Source, table: Table, outcome: Outcome
+) -> None:
+    """Raise `NotPlainError` if the *outcome* of columns shows that the readers of a folder would say more."""
+    if outcome.may_hold_points and _speaks_of_points(request, source):
+        raise NotPlainError
+    if plain.like_folder and _folder_says_more(request, table, outcome):
+        raise NotPlainError
+
+
+def _raise_if_slow_way_cannot_help(
+    request: Request, source: Source, original: Path | Given, problems: Sequence[Diagnostic]
+) -> None:
+    """Raise `ReportError` if scoring unit by unit would do no better than columns, which met those *problems*.
+
+    That way takes no table above `MAX_CELLS`. It also knows no columns of targets, so it could not say which one a
+    misspelt name means.
+    """
+    if not problems:
+        return
+    names_target = any(problem.code == UNKNOWN_TARGET for problem in problems)
+    if source.cells > MAX_CELLS or names_target:
+        raise ReportError(problems) from None
+    if source.count >= FEWEST_ROWS:  # its first rows show a wrong header without the long wait
+        check_header(request, source, original)
+
+
+def _with_warnings_of_folder(
+    request: Request, plain: Source, table: Table, outcome: Outcome
+) -> Outcome:
+    """Return *outcome* with the warnings that a folder would give, in its order, where the table calls for them."""
+    if plain.like_folder:
+        return in_folder_order(outcome, table)
+    if compares_self_scores(table):
+        return _with_self_score_warnings(request, table, outcome)
     return outcome
 
 
@@ -296,16 +338,6 @@ def _score_task_table(
         # A Parquet or Arrow file has been opened already, and its rows are handed on as a frame.
         return score_by_unit(request, Given(source.file, source.rows.lazy().drop(ROW).collect()))
     return score_by_unit(request, original)
-
-
-def _slow_way_may_help(source: Source, problems: Sequence[Diagnostic]) -> bool:
-    """Say whether scoring unit by unit may do better than columns, which refused *source* with *problems*.
-
-    That way takes no table above `MAX_CELLS`. It also knows no columns of targets, so it could not say which one a
-    misspelt name means.
-    """
-    names_target = any(problem.code == UNKNOWN_TARGET for problem in problems)
-    return source.cells <= MAX_CELLS and not names_target
 
 
 def _is_small_enough_to_reread(source: Source, outcome: Outcome) -> bool:
