@@ -112,9 +112,10 @@ def split_unit_rows(
     if not keys or not all(numbers[key].has_nulls() for key in keys):
         return
     # Nor can a row that leaves fewer cells empty than any other fills.
-    filled = pl.sum_horizontal(pl.col(key).is_not_null() for key in keys)
+    counts = numbers.select(pl.sum_horizontal(pl.col(key).is_not_null() for key in keys))
+    filled = pl.first()
     is_candidate = (filled > 0) & (filled + filled.filter(filled > 0).min() <= len(keys))
-    candidates = numbers.filter(is_candidate)
+    candidates = numbers.filter(counts.select(is_candidate).to_series())
     if len(candidates) > MAX_EXAMINED_ROWS:
         return
     rows = candidates.select(UNIT_ID, *(candidates[key].is_not_null() for key in keys)).iter_rows()

@@ -57,35 +57,61 @@ def suspect_points(group: RowGroup, key: str) -> Mask:
         counted = situation.evidence.participation.counted_periods
         return period not in counted if period else not counted
 
-    formula = _plan_of_points(group.covenant, key)
     points, scale = group.points(key)
     is_filled = group.entered.has_cell(key)
     is_agreed = group.is_agreed(key)
-    # A meeting may overrule the figures, so its points are held against the standard.
-    suspects = is_agreed & (
-        (points < 0) | (points > floor(group.covenant.nodes[node].points * scale))
-    )
-    if (is_filled & ~is_agreed).any():
-        suspects |= ~is_agreed & are_impossible(
-            points, scale, formula, group.inputs(formula.symbols())
-        )
-    # The wider limits are slower to compute, and leave rejected figures to the check of a single unit.
-    again = (
-        suspects & is_filled & group.ask(lambda situation: not situation.evidence.report.invalid)
-    )
-    for rows, are_agreed in ((again & ~is_agreed, False), (again & is_agreed, True)):
-        if rows.any():
-            inputs = _with_wider_limits(group, formula, are_agreed=are_agreed).filter(rows)
-            suspects[rows] = are_impossible(points[rows], scale, formula, inputs)
-    if is_agreed.any():  # a bonus without a cap makes any number possible, but not agreeable
-        agreeable = always_agreeable(group.covenant, key)
-        if agreeable.low is not None:
-            suspects |= is_agreed & (points < ceil(agreeable.low * scale))
-        if agreeable.high is not None:
-            suspects |= is_agreed & (points > floor(agreeable.high * scale))
+    suspects = np.zeros(len(points), bool)
+    suspects |= group.ask(is_unused)
+    if is_agreed.any():
+        suspects |= _suspect_agreed_points(group, key, is_agreed)
+    is_stated = is_filled & ~is_agreed if is_agreed.any() else is_filled
+    if is_stated.any():
+        suspects |= _suspect_stated_points(group, key, is_stated)
     if escapes_rounding(Fraction(1, scale), node, group.covenant):  # the finest points would
-        suspects |= points % (scale // gcd(scale, 10**group.covenant.rounding.decimals)) != 0
-    return is_filled & (suspects | group.ask(is_unused))
+        step = scale // gcd(scale, 10**group.covenant.rounding.decimals)
+        suspects |= points % np.array(step) != 0  # as an array, it may have more bits than they
+    return is_filled & suspects
+
+
+def _suspect_stated_points(group: RowGroup, key: str, is_stated: Mask) -> Mask:
+    """Return the rows whose figures cannot earn the points that they state."""
+    formula = _plan_of_points(group.covenant, key)
+    points, scale = group.points(key)
+    suspects = is_stated & are_impossible(points, scale, formula, group.inputs(formula.symbols()))
+    return _beyond_wider_limits(group, key, suspects, are_agreed=False)
+
+
+def _suspect_agreed_points(group: RowGroup, key: str, is_agreed: Mask) -> Mask:
+    """Return the rows whose agreed points may be too few or too many."""
+    points, scale = group.points(key)
+    # A meeting may overrule the figures, so its points are held against the standard.
+    standard = floor(group.covenant.nodes[key.partition("@")[0]].points * scale)
+    is_outside = is_agreed & ((points < 0) | (points > standard))
+    suspects = _beyond_wider_limits(group, key, is_outside, are_agreed=True)
+    # A bonus without a cap makes any number possible, but not agreeable.
+    agreeable = always_agreeable(group.covenant, key)
+    if agreeable.low is not None:
+        suspects |= is_agreed & (points < ceil(agreeable.low * scale))
+    if agreeable.high is not None:
+        suspects |= is_agreed & (points > floor(agreeable.high * scale))
+    return suspects
+
+
+def _beyond_wider_limits(group: RowGroup, key: str, suspects: Mask, *, are_agreed: bool) -> Mask:
+    """Return those *suspects* whose points stay impossible if a blank may be any figure.
+
+    These limits are slower to compute, and leave rejected figures to the check of a single unit.
+    """
+    if not suspects.any():
+        return suspects
+    rows = suspects & group.ask(lambda situation: not situation.evidence.report.invalid)
+    remaining = suspects.copy()
+    if rows.any():
+        formula = _plan_of_points(group.covenant, key)
+        points, scale = group.points(key)
+        inputs = _with_wider_limits(group, formula, are_agreed=are_agreed).filter(rows)
+        remaining[rows] = are_impossible(points[rows], scale, formula, inputs)
+    return remaining
 
 
 def are_impossible(points: Ints, scale: int, formula: Plan, inputs: Inputs) -> Mask:
@@ -96,6 +122,8 @@ def are_impossible(points: Ints, scale: int, formula: Plan, inputs: Inputs) -> M
     lows = [least if each.low is None else ceil(each.low * scale) for each in limits]
     highs = [most if each.high is None else floor(each.high * scale) for each in limits]
     low, high = narrowed(np.array([lows, highs], object))
+    if len(limits) == 1:  # as in a table of points alone; numpy then broadcasts that one
+        example_of_row = example_of_row[:1]
     impossible: Mask = (points < low[example_of_row]) | (points > high[example_of_row])
     return impossible
 

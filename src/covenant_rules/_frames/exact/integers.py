@@ -6,6 +6,7 @@ Polars wraps silently where a number outgrows its type, so every product is meas
 from __future__ import annotations
 
 from collections.abc import Sequence
+from math import gcd
 from typing import Any, cast
 
 import numpy as np
@@ -42,7 +43,9 @@ def hex_column(numbers: Sequence[int | None]) -> pl.Series:
 
 
 def integer_series(numbers: Ints) -> pl.Series:
-    """Return an array of integers as a column: of 64 bits, or else a `hex_column`."""
+    """Return an array of integers as a column: of at most 64 bits, or else a `hex_column`."""
+    if numbers.dtype in (np.int8, np.int16):
+        return pl.Series(numbers)
     try:
         return pl.Series(numbers.astype(np.int64, copy=False))
     except OverflowError:
@@ -71,6 +74,19 @@ def integer_array(column: pl.Series) -> Ints:
     if narrow.null_count() > column.null_count():
         return np.array(column.to_list(), object)
     return narrow.to_numpy()
+
+
+def in_lowest_terms(numerators: Ints, scale: int) -> tuple[Ints, int]:
+    """Return the same fractions over their least common denominator, in the fewest bits.
+
+    >>> in_lowest_terms(np.array([500, 2000]), 1000)
+    (array([1, 4], dtype=int8), 2)
+    """
+    common = gcd(int(np.gcd.reduce(numerators, initial=0)), scale)
+    reduced = numerators // np.array(common)  # as an array, it may have more bits than they
+    size = max(-int(reduced.min(initial=0)), int(reduced.max(initial=0)))
+    # The type that holds -size - 1 is signed, and holds +size too.
+    return reduced.astype(np.min_scalar_type(-size - 1)), scale // common
 
 
 def compact(column: pl.Series) -> pl.Series:
@@ -122,12 +138,12 @@ def distinct_rows(columns: Sequence[pl.Series | Mask], row_count: int) -> tuple[
     >>> distinct_rows([pl.Series([7, None, 7, None])], 4)
     (array([0, 1]), array([0, 1, 0, 1]))
     """
+    if not columns:
+        return np.arange(min(row_count, 1)), np.zeros(row_count, np.int64)
     places = np.arange(row_count)
-    firsts = np.zeros(row_count, np.int64)
-    if columns:
-        keys = {str(number): column for number, column in enumerate(columns)}
-        table = pl.DataFrame({**keys, "place": places})
-        firsts = table.select(pl.col("place").first().over(list(keys))).to_series().to_numpy()
+    keys = {str(number): column for number, column in enumerate(columns)}
+    table = pl.DataFrame({**keys, "place": places})
+    firsts = table.select(pl.col("place").first().over(list(keys))).to_series().to_numpy()
     is_first = firsts == places
     return np.flatnonzero(is_first), (np.cumsum(is_first) - 1)[firsts]
 

@@ -27,6 +27,7 @@ from covenant_rules._engine.scoring.division import division_of
 from covenant_rules._frames.exact.arrays import Ints, Mask
 from covenant_rules._frames.exact.inputs import Inputs
 from covenant_rules._frames.exact.integers import (
+    in_lowest_terms,
     integer_array,
     integer_column,
     integer_series,
@@ -63,6 +64,7 @@ class RowGroup:
     situation_of: Ints
     entered: EnteredRows = field(factory=EnteredRows)
     keeps_gaps: bool = False
+    _points: dict[str, tuple[Ints, int]] = field(factory=dict, init=False)
 
     def filter(self, kept: Mask) -> RowGroup:
         """Return a group of some of the rows."""
@@ -78,7 +80,9 @@ class RowGroup:
     @cached_property
     def with_gaps(self) -> RowGroup:
         """The same rows, in which a missing figure stays null even where it counts as zero."""
-        return evolve(self, keeps_gaps=True)
+        group = evolve(self, keeps_gaps=True)
+        group._points.update(self._points)  # noqa: SLF001  (points have no gaps)
+        return group
 
     def ask(self, question: Callable[[Situation], bool]) -> Mask:
         """Return the answer of each row's situation; an array of one answer, which numpy broadcasts, if all agree."""
@@ -134,7 +138,16 @@ class RowGroup:
         return self.entered.covers(self.covenant, line, figure.partition("@")[2] or None)
 
     def points(self, key: str) -> tuple[Ints, int]:
-        """Return the numerators of the points that count for `ID@PERIOD`, with 0 for none, and their denominator."""
+        """Return the numerators of the points that count for `ID@PERIOD`, with 0 for none, and their denominator.
+
+        Half points need the denominator 2, and so far fewer bits than the six decimals of their column. They are
+        kept in that form, since both the checks and the scoring read them.
+        """
+        if key not in self._points:
+            self._points[key] = in_lowest_terms(*self._points_as_read(key))
+        return self._points[key]
+
+    def _points_as_read(self, key: str) -> tuple[Ints, int]:
         of_year = key.partition("@")[0]
         if key not in self.entered.keys:
             key = of_year
@@ -207,9 +220,7 @@ class RowGroup:
             return _ones_and_zeros(rows[:1] if rows.all() else rows), 1
         if role is Role.STATED and self.entered.is_mixed:
             points, scale = self.points(key[0])
-            # Half points need the denominator 2, and so far fewer bits than the six decimals of their column.
-            common = int(np.gcd.reduce(points, initial=scale))
-            return integer_series(points // common).shrink_dtype(), scale // common
+            return integer_series(points), scale
         if role in SWITCHES:  # yes or no, such as whether a criterion applies or a line is waived
             return _ones_and_zeros(self._is_on(name)), 1
         # Stated points or an aggregate; or a slot that nobody filled, for which `column` gives only nulls.
