@@ -25,6 +25,7 @@ from covenant_rules._common.diagnostics import (
 )
 from covenant_rules._common.language import Text, say
 from covenant_rules._common.names import UnitKey, key_text
+from covenant_rules._common.semantics import undone
 from covenant_rules._engine.formula.quantity import unambiguous_text
 from covenant_rules._engine.model.terms import NO_MAXIMUM
 from covenant_rules._engine.rules.percent_bonus import percents_in_points
@@ -415,7 +416,9 @@ def _read_with_grammar(
         raise NotUnderstoodError(Origin(), "clause", text)
     writer.notes += unused_word_notes(writer, text)
     lines = [line.body for line in writer.lines]
-    if of_shape := reason_to_confirm({"points": writer.points, "wording": text, "lines": lines}):
+    of_shape = reason_to_confirm({"points": writer.points, "wording": text, "lines": lines})
+    # A reason is part of the covenant's digest, by which an old record knows its source.
+    if of_shape and not undone("unconfirmed-rule-decides-nothing"):
         writer.notes.append(of_shape)
     return writer
 

@@ -9,6 +9,7 @@ from typing import Any
 from attrs import frozen
 
 from covenant_rules._common.diagnostics import Diagnostic, Span, SpecError, diagnostic
+from covenant_rules._common.semantics import undone
 from covenant_rules._load.rule_text.shared_rule import split_reading
 from covenant_rules._load.rule_text.short_forms import text_around_shared_reference
 from covenant_rules._load.rule_text.typed import reason_left_open, replace_rule
@@ -83,7 +84,8 @@ def apply_typed_rules(
             yield from error.diagnostics
             continue
         yield from warnings
-        if reason := reason_left_open(warnings):
+        reason = reason_left_open(warnings)
+        if reason and not undone("unconfirmed-rule-decides-nothing"):  # it changes the digest
             rule.criterion["review"] = {"open": reason}
 
 
