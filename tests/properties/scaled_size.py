@@ -59,6 +59,8 @@ def _factor(part, above, report):
     combine = above.get("combine", "sum")
     if combine == "best_of":
         return 1
+    if combine == "mean" and not Fraction(part["points"]) and "weight" not in part:
+        return 1  # a bonus or penalty beside a mean counts in full
     if combine == "mean":
         counted = [other for other in inside(above) if other is part or _stays_in_a_mean(other, report)]
         return weight(part) / sum(map(weight, counted))

@@ -18,6 +18,11 @@ def years():
     return [year_of(seed) for seed in range(2000)]
 
 
+@pytest.fixture(scope="module")
+def years_by_period():
+    return [year_of(seed, by_period=True) for seed in range(300)]
+
+
 def alternatives(schema, place, definitions):
     """Yield *schema* and all that it refers to or offers instead, each with the name of its place."""
     yield place, schema
@@ -58,14 +63,14 @@ def drawn_keys(value, schema, place, definitions):
 
 
 @pytest.mark.slow
-def test_every_key_of_the_schemas_is_drawn(years):
+def test_every_key_of_the_schemas_is_drawn(years, years_by_period):
     declared = set()
     drawn = set()
     for name in ("covenant", "registrations", "awards"):
         schema = document_schema(name, cr.Registry.of(), "en")
         for place, definition in schema["$defs"].items():
             declared.update(declared_keys(definition, place))
-        for year in years:
+        for year in (*years, *years_by_period):
             drawn.update(drawn_keys(getattr(year, name), schema, name, schema["$defs"]))
     assert {"quota.within", "source.ratio.if_zero", "with.core.stepped.over"} <= declared
     # Known gaps of the generator. tests/plugins/test_ready_criteria_conditions_and_quotas.py and the plugins' examples cover these keys.
@@ -73,7 +78,11 @@ def test_every_key_of_the_schemas_is_drawn(years):
         key for key in declared if key.startswith("with.") and key.endswith((".from", ".from.bloc", ".from.of"))
     }
     gaps = {"criterion.use", "filling.use", "quota.use"}
-    gaps |= {"review.proposed", "review.read", "review.confirmed"}  # `import` writes these; see tests/office/drafting
+    # `import` writes these; see tests/office/drafting.
+    gaps |= {"criterion.review", "review.open", "review.proposed", "review.read", "review.confirmed"}
+    # tests/properties/period_years.py draws these for the laws of periods.
+    gaps |= {f"periodrules.{key}" for key in ("of", "conditions", "unclassified", "vetoes")}
+    gaps |= {"decided.period", "raised.period", "violation.period"}
     assert declared - drawn - figures_as_settings == gaps
 
 

@@ -42,7 +42,7 @@ def sound_cases(release, folder, **choice):
     return cases
 
 
-@pytest.mark.parametrize(("release", "years"), [(LAST, 12), (LAST_WITH_PICKLES, 4)])
+@pytest.mark.parametrize(("release", "years"), [(LAST, 12), (LAST_WITH_PICKLES, 6)])
 def test_drawn_years_are_left_alone(release, years, tmp_path):
     assert len(sound_cases(release, tmp_path, years=years)) == years
 

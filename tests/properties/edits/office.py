@@ -17,6 +17,7 @@ from tests.properties.edits.workbook import Workbook, WronglyRefusedError
 import covenant_rules as cr
 from covenant_rules._engine.formula.tree import Symbol
 from covenant_rules._engine.rules.registry import ALLOWED_PLUGINS_VARIABLE
+from covenant_rules._engine.scoring.unconfirmed import as_if_confirmed
 from covenant_rules._office.narrative.overview import Overview
 
 EQUAL = "equal"
@@ -100,6 +101,15 @@ class Office:
             self._compare(bloc, stage)
         return outcome
 
+    def confirmed(self):
+        """Confirm the open rows on Review, as the office must before it decides, and return the year."""
+        if cr.load(self.book.folder).covenant.unconfirmed:
+            self.book.rewrite()
+            open_rows = cr.load(self.book.folder).covenant.unconfirmed
+            self.book.confirm([one for one in self.year.criteria if one.number in open_rows])
+            self.book.rewrite()
+        return cr.load(self.book.folder)
+
     def follow_messages(self, *excuses):
         if self.book.is_renumbered:
             excuses = (*excuses, NUMBER_MOVED, COLUMN_MOVED)
@@ -182,7 +192,7 @@ class Office:
 
     def _compare(self, bloc, stage):
         year = self.year
-        standings = cr.score(bloc, stage=stage)
+        standings = cr.score(as_if_confirmed(bloc), stage=stage)  # what the office would confirm on Review
         expect({one.unit: one.title.vi for one in standings}, {one.id: one.title for one in year.units})
         for unit in year.units:
             card = standings[unit.id].card

@@ -550,7 +550,7 @@ def record(office, _random):
     year = office.year
     verify_record(office)
     totals = {unit.id: sum(year.points(criterion, FINAL, unit) for criterion in year.criteria) for unit in year.units}
-    office.record = (cr.record(cr.load(office.book.folder), stage=FINAL), totals)
+    office.record = (cr.record(office.confirmed(), stage=FINAL), totals)
     return office.settle()
 
 
@@ -590,7 +590,7 @@ def import_next_years_table(office, _random):
 
 def _end_year(office):
     """Keep this year's results, and return the folder of the next."""
-    office.previous = cr.score(cr.load(office.book.folder), stage=FINAL)
+    office.previous = cr.score(office.confirmed(), stage=FINAL)
     office.year.begin_next()
     office.complete()
     return office.book.folder.with_name(str(office.year.edition))

@@ -218,6 +218,10 @@ class Workbook:
     def type_review(self, criterion, values):
         self[REVIEW].type(self[REVIEW].row("review.number", self.written[criterion]), values)
 
+    def confirm(self, criteria):
+        for criterion in criteria:
+            self.type_review(criterion, {"review.state": "Confirmed"})
+
     def review_cell(self, criterion, key):
         review = self[REVIEW]
         row = review.row("review.number", self.written[criterion])
