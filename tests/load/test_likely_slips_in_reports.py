@@ -100,6 +100,24 @@ def test_a_correction_under_another_spelling_is_named(name, expected):
     assert codes(problems) == expected
 
 
+@pytest.mark.parametrize(("late", "expected"), [({"work": 90}, []), ({"staff": 5, "prize": True}, ["E546"])])
+def test_a_late_unit_needs_no_figure_that_may_stay_blank(late, expected):
+    prize = cr.Line(bonus="core.yes_no", with_={"yes": 2, "no": 0})
+    criteria = [
+        cr.Criterion("work", "Work", 100, graded=1),
+        cr.Criterion("staff", "Staff", 0, indicator=cr.model.Indicator("staff", "higher")),
+        cr.Criterion("prize", "Prize", 0, lines=[prize], when_missing="zero"),
+    ]
+    sheet = cr.covenant_of("Bloc", criteria, corrects={"final": "self"})
+    rows = [
+        {"unit": "An Bình", "stage": "self", "work": 80, "staff": 5, "prize": False},
+        {"unit": "Mỹ Tho", "stage": "final"} | late,
+    ]
+
+    assert [each.code for each in cr.check(sheet, reports=rows) if each.severity == "error"] == expected
+    assert [cell.found.code for cell in cr.score(cr.load(sheet), pl.DataFrame(rows)).bad] == expected
+
+
 def test_a_correction_under_a_misspelt_name_is_refused_until_both_are_registered():
     sheet = RATES | {"corrects": {"appraised": "self"}}
     table = "unit,stage,on_time,pleased\nAn Bình,self,100,100\nAn Bìn,appraised,50,".encode()

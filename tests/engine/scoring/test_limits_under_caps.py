@@ -131,6 +131,18 @@ def test_the_best_is_chosen_without_what_the_total_caps_at_zero(limits, y, total
     assert result_of(covenant_of([best()], **limits), (10, 0, 0), y).total == total
 
 
+@pytest.mark.parametrize(("cap", "won", "total"), [(5, "xy", 13), (5, "y", 12), (5, "", 10), (1, "xy", 11)])
+def test_only_the_highest_prize_counts_under_a_cap_of_the_total(cap, won, total):
+    prizes = [
+        cr.Criterion(name, name, 0, lines=[cr.Line(bonus="core.yes_no", with_={"yes": points, "no": 0})])
+        for name, points in {"y": 2, "x": 3}.items()
+    ]
+    contents = [cr.Content("1", "Prizes", 0, prizes, combine="best_of"), forest("rescale")]
+    covenant = cr.covenant_of("Prizes", contents, limits=cr.model.Limits(bonus=cap))
+
+    assert cr.evaluate(covenant, {name: name in won for name in "xy"}).decimal == total
+
+
 def forest(not_applicable):
     return cr.Content("2", "Forest", 10, [cr.Criterion("z", "Z", 10, rule="core.full")], not_applicable=not_applicable)
 

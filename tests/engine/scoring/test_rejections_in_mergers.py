@@ -83,6 +83,23 @@ def test_what_a_merger_would_drop_is_refused(figures, codes):
     assert (scores.table["total"][0] is None) == bool(codes)
 
 
+@pytest.mark.parametrize(("own", "codes"), [(7, []), (6, ["E548"])])
+def test_rounded_sums_of_money_need_not_add_up_exactly(own, codes):
+    # 4.5 and 2.5 are reported as 5 and 3, and their sum as 7.
+    line = {"award": "core.achievement", "with": {"target": 10}, "from": {"actual": "cases"}}
+    terms = covenant(criterion(lines=[line]), measures={"cases": COUNT | {"unit": "money", "merge": "sum"}})
+
+    assert errors_of(terms, parts(CASES | {"a": {"cases": own}}, UNITS)) == codes
+
+
+def test_a_figure_for_information_may_fall_after_a_merger():
+    terms = covenant(criterion(lines=LINES[:1]), measures={"cases": COUNT | {"merge": "sum"}})
+    staff = {"id": "1.2", "title": "Biên chế", "points": 0, "indicator": {"figure": "cases", "better": "lower"}}
+    terms["contents"][0]["criteria"].append(staff)
+
+    assert errors_of(terms, parts(CASES | {"a": {"cases": 2}}, UNITS)) == []
+
+
 @pytest.mark.parametrize("measure", [{"merge": "mean"}, {"merge": "maximum"}])
 def test_only_a_sum_is_never_less_than_its_parts(measure):
     assert errors_of(with_cases(**measure), parts(CASES | {"a": {"cases": 2}}, UNITS)) == []

@@ -169,6 +169,7 @@ CORRECTING = f"{SHEET}corrects: {{final: review, review: self}}".encode()
             None,
         ),
         (["final,báo  cáo,5,2", "final,Kế hoạch,5,5"], 49),
+        (["final,1. Bao cao,5,2", "final,- Kế hoạch,5,5"], 49),
         (["final,Báo cáo,5,2", "final,Kế hoạch,0,0"], 28),
         (["review,Báo cáo,5,5", "review,Kế hoạch,0,0", "final,Báo cáo,5,2"], 28),
         (["final,Báo cáo,5,2", "final,Kế hoạch,5,5", "final,Đề án,10,9"], 56),

@@ -5,6 +5,7 @@ Under a cap of 3 on all bonuses, 7 with a bonus of 4 is as good as 10 or worse, 
 
 from __future__ import annotations
 
+from collections.abc import Sequence
 from typing import TYPE_CHECKING
 
 from covenant_rules._engine.compiled.covenant import Content, Covenant, Criterion, Effect
@@ -28,10 +29,24 @@ def check_best_parts(covenant: Covenant, problems: Problems) -> None:
         criteria = scored_among(content.criteria)
         if content.combine is not Combine.BEST_OF or len(criteria) <= 1:
             continue
+        # Of prizes alone, the highest is the best under any cap. So is the least of penalties alone.
+        if _have_only(Effect.BONUS, criteria) or _have_only(Effect.PENALTY, criteria):
+            continue
         effects = _limited_effects(covenant, content)
         if any(_may_have(effect, criterion) for effect in effects for criterion in criteria):
             path = (*problems.places.nodes[content.id], "combine")
             problems.add(BEST_UNDER_A_CAP, path, node=content.id)
+
+
+def _have_only(effect: Effect, criteria: Sequence[Criterion]) -> bool:
+    """Say whether all points of the *criteria* come from lines with that *effect*."""
+    for criterion in criteria:
+        limits = criterion.limits
+        limits_give_points = (limits.floor or 0) > 0 or (limits.ceiling or 0) < 0
+        effects = {line.effect for line in criterion.lines} - {Effect.VETO}
+        if criterion.points or criterion.slot or limits_give_points or effects != {effect}:
+            return False
+    return True
 
 
 def _limited_effects(covenant: Covenant, content: Content) -> list[Effect]:

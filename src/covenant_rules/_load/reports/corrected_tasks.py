@@ -10,9 +10,11 @@ from collections import Counter
 from collections.abc import Iterator, Mapping, Sequence
 
 from covenant_rules._common.diagnostics import Diagnostic, diagnostic
+from covenant_rules._common.language import fold_for_search
 from covenant_rules._common.names import name_key
 from covenant_rules._common.refusals import of_report
 from covenant_rules._common.stages import corrected_stages, stage_key
+from covenant_rules._common.unit_names import without_number_and_footnote
 from covenant_rules._engine.compiled.switches import id_at_period
 from covenant_rules._load.reports.drafts import Draft
 from covenant_rules._load.tabular.cells import Cell
@@ -48,14 +50,19 @@ def check_corrected_lists(
 
 def _lacking_tasks(earlier: Sequence[Cell], later: Sequence[Cell]) -> list[Cell]:
     """Return the *earlier* tasks that *later* does not name. Two tasks of one name need two rows."""
-    rows_left = Counter(name_key(cell.note) for cell in later)
+    rows_left = Counter(map(_task_key, later))
     lacking = []
     for cell in earlier:
         is_struck = isinstance(cell.value, Task) and not any(cell.value.counts)
         if is_struck:  # it adds nothing under either reading
             continue
-        name = name_key(cell.note)
+        name = _task_key(cell)
         rows_left[name] -= 1
         if rows_left[name] < 0:
             lacking.append(cell)
     return lacking
+
+
+def _task_key(cell: Cell) -> str:
+    """Return the name of a task, whatever its number in the list, and with or without its diacritics."""
+    return fold_for_search(name_key(without_number_and_footnote(cell.note)))

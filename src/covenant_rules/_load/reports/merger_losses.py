@@ -2,10 +2,14 @@
 
 from __future__ import annotations
 
+from fractions import Fraction
+
 from covenant_rules._common.diagnostics import Diagnostic, diagnostic
 from covenant_rules._common.stages import is_half_year, stages_in_order
 from covenant_rules._engine.compiled.bloc import Bloc, Report
 from covenant_rules._engine.compiled.roster import roster_of
+from covenant_rules._engine.compiled.unscored import is_for_information
+from covenant_rules._engine.formula.quantity import Quantity, Unit
 from covenant_rules._engine.scoring.evidence import UnitEvidence, evidence_of
 from covenant_rules._load.reports.covers import Key, rows_over
 from covenant_rules._load.reports.locating import Locate
@@ -56,6 +60,9 @@ def _smaller_sum_refusal(
     # A figure that can be negative, such as a balance, may fall in the rest of the year.
     if measure.quantity.low is None or measure.quantity.low < 0:
         return None
+    readers = [line for line in bloc.covenant.lines if measure.id in line.measures]
+    if readers and all(map(is_for_information, readers)):  # it changes no result
+        return None
     # Of a unit that was divided, nobody knows how much of this figure went to each part.
     registration = successor.registration
     whole_units = [
@@ -63,8 +70,10 @@ def _smaller_sum_refusal(
         for unit in registration.merged_from
         if len(roster_of(bloc).successors[unit]) == 1 and unit not in registration.shares
     ]
-    total = sum(each.values[name] for each in _reports_with(name, whole_units, report.stage, bloc))
-    if name in report.invalid or report.values[name] >= total:
+    parts = _reports_with(name, whole_units, report.stage, bloc)
+    total = sum(each.values[name] for each in parts)
+    least = total - len(parts) * _most_rounded_up(measure.quantity)
+    if name in report.invalid or report.values[name] >= least:
         return None
     # An appraiser may cut the figure below what the predecessors claimed at an earlier stage.
     stages = stages_in_order(bloc.stages, bloc.covenant.corrects)
@@ -79,6 +88,12 @@ def _smaller_sum_refusal(
         value=report.values[name],
         total=total,
     )
+
+
+def _most_rounded_up(quantity: Quantity) -> Fraction:
+    """Return by how much a reported figure may exceed the true one. Money and decimals are rounded; counts are not."""
+    is_rounded = quantity.unit is Unit.MONEY or bool(quantity.decimals)
+    return quantity.grain / 2 if is_rounded and quantity.grain else Fraction(0)
 
 
 def _reports_with(name: str, units: list[str], stage: str, bloc: Bloc) -> list[Report]:

@@ -10,8 +10,10 @@ from collections import Counter, defaultdict
 from collections.abc import Collection, Iterable, Iterator, Mapping
 
 from covenant_rules._common.stages import corrected_stages, stage_key
-from covenant_rules._engine.compiled.covenant import Covenant
+from covenant_rules._engine.compiled.covenant import Covenant, Effect
 from covenant_rules._engine.compiled.switches import id_at_period
+from covenant_rules._engine.compiled.unscored import is_for_information
+from covenant_rules._engine.model.terms import Unknown
 from covenant_rules._load.reports.covers import POINTS, Key, rows_over
 from covenant_rules._load.reports.drafts import Draft
 from covenant_rules._load.reports.locating import special_keys
@@ -28,6 +30,7 @@ class KnownUnits:
     def __init__(self, covenant: Covenant, counts: Mapping[Keys, int]) -> None:
         self._covenant = covenant
         self._positions = {period or "": n for n, period in enumerate(covenant.period_ids)}
+        self._optional = _optional_measures(covenant)
         self._figures_by_row = _figures_by_row(covenant)
         self._counts = [(self._figures(keys), count) for keys, count in counts.items()]
         self._medians: dict[int, int] = {}
@@ -58,7 +61,8 @@ class KnownUnits:
         return figures
 
     def _count_from(self, start: int, figures: Iterable[Key]) -> int:
-        return sum(self._positions[figure.period] >= start for figure in figures)
+        needed = (figure for figure in figures if figure.name not in self._optional)
+        return sum(self._positions[figure.period] >= start for figure in needed)
 
     def _median_from(self, start: int) -> int:
         """Return how many figures the median unit gives from the period at *start* on, of the units that give any."""
@@ -70,6 +74,20 @@ class KnownUnits:
             sizes = sorted(units_by_size.elements())
             self._medians[start] = sizes[(len(sizes) - 1) // 2] if sizes else 0
         return self._medians[start]
+
+
+def _optional_measures(covenant: Covenant) -> set[str]:
+    """Return the figures that a whole report may leave blank: those for information, and bonuses that it lacks."""
+    optional: set[str] = set()
+    needed: set[str] = set()
+    for line in covenant.lines:
+        is_blank_bonus = line.effect is Effect.BONUS and line.when_missing is Unknown.ZERO
+        if is_blank_bonus or is_for_information(line):
+            optional.update(line.measures)
+        else:
+            needed.update(line.measures)
+    # Where nothing else is asked, these figures are all that tells a whole report from a correction.
+    return optional - needed if needed else set()
 
 
 def _figures_by_row(covenant: Covenant) -> Mapping[str, set[Key]]:
