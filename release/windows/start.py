@@ -25,7 +25,6 @@ rồi giải nén lại vào một thư mục ngắn mà bạn ghi được, ví
 The install failed. Close the program's other windows, check the free disk space,
 then unzip again into a short folder that you can write to, such as D:\\thi-dua.
 """
-SERVER_COMMANDS = {"backup", "restore", "upgrade", "changepassword"}
 KEEP_OPEN = """\
 Hãy để cửa sổ này mở trong khi mọi người làm việc.
 Keep this window open while people work.
@@ -64,17 +63,6 @@ def install(bundle: Path) -> Path:
     return commands
 
 
-def server_arguments(arguments: list[str]) -> list[str]:
-    """Return the server's arguments, so that it serves the office's network unless a proxy or a host is named."""
-    is_serving = SERVER_COMMANDS.isdisjoint(arguments)
-    has_proxy = "COVENANT_RULES_PUBLIC_URL" in os.environ or any(
-        word.startswith("--public-url") for word in arguments
-    )
-    if is_serving and not has_proxy:
-        return ["--host", "0.0.0.0", *arguments]  # noqa: S104  (a later `--host` overrides it)
-    return arguments
-
-
 def main(arguments: list[str]) -> int:
     """Check this Python (`--probe`), open a prompt (`--prompt`), or start the server."""
     if arguments == ["--probe"]:
@@ -96,12 +84,7 @@ def main(arguments: list[str]) -> int:
         folder = Path.home()
     else:
         sys.stderr.write(KEEP_OPEN)
-        command = [
-            str(commands / "python"),
-            "-m",
-            "covenant_rules_server",
-            *server_arguments(arguments),
-        ]
+        command = [str(commands / "python"), "-m", "covenant_rules_server", *arguments]
         folder = Path.cwd()
 
     # Ctrl-C reaches the child too, which must have time to stop cleanly.

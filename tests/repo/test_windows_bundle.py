@@ -7,6 +7,8 @@ import pytest
 from release.bundle import write_bundle
 from release.windows import start
 
+FOR_THE_NETWORK = "Chay-may-chu-cho-ca-mang.bat"
+
 
 def write_wheel(folder, *, version="1", licence_name="", licence_text=""):
     path = folder / f"sample-{version}-py3-none-any.whl"
@@ -47,7 +49,7 @@ def test_a_package_without_a_licence_is_not_passed_on(tmp_path):
         unzipped_bundle(tmp_path)
 
 
-@pytest.mark.parametrize("name", ["Chay-may-chu.bat", "Dong-lenh.bat"])
+@pytest.mark.parametrize("name", ["Chay-may-chu.bat", FOR_THE_NETWORK, "Dong-lenh.bat"])
 def test_a_batch_file_reads_alike_in_every_code_page(name, tmp_path):
     script = (unzipped_bundle(tmp_path, licence_name="MIT") / name).read_bytes()
     assert script.isascii()
@@ -66,10 +68,15 @@ def test_it_installs_again_only_after_an_upgrade_or_a_move(tmp_path, capsys):
     assert install_and_run(bundle.rename(tmp_path / "Chỗ khác")) == "version 2"
 
 
-@pytest.mark.parametrize(
-    ("arguments", "serves_network"),
-    [([], True), (["khoi-1"], True), (["--data", "x", "backup"], False), (["--public-url", "https://x"], False)],
-)
-def test_the_launcher_serves_the_network_of_the_office(arguments, serves_network):
-    network = ["--host", "0.0.0.0"] if serves_network else []
-    assert start.server_arguments(arguments) == [*network, *arguments]
+def test_only_the_launcher_that_says_so_serves_the_network(monkeypatch, tmp_path):
+    started = []
+    monkeypatch.setattr(start, "install", lambda _: tmp_path)
+    monkeypatch.setattr(start.os, "environ", {"PATH": ""})
+    monkeypatch.setattr(start.signal, "signal", lambda *_: None)
+    monkeypatch.setattr(start.subprocess, "call", lambda command, **_: started.append(command[1:]))
+
+    start.main([])
+
+    assert started == [["-m", "covenant_rules_server"]]
+    launchers = unzipped_bundle(tmp_path, licence_name="MIT").glob("*.bat")
+    assert [file.name for file in launchers if b"--host 0.0.0.0" in file.read_bytes()] == [FOR_THE_NETWORK]

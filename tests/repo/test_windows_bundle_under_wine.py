@@ -74,7 +74,7 @@ def bundle(tmp_path_factory):
 
 @contextlib.contextmanager
 def server(bundle):
-    with call(bundle, "Chay-may-chu.bat --host 127.0.0.1 --port 0") as process:
+    with call(bundle, "Chay-may-chu.bat --port 0") as process:
         try:
             yield next(line.strip() for line in process.stdout if line.startswith("http://"))
         finally:
@@ -189,7 +189,7 @@ def test_an_account_made_on_the_first_page_survives_a_backup_and_a_move_of_the_b
         moved.rename(bundle)
 
 
-@pytest.mark.parametrize("name", ["Chay-may-chu.bat", "Dong-lenh.bat"])
+@pytest.mark.parametrize("name", ["Chay-may-chu.bat", "Chay-may-chu-cho-ca-mang.bat", "Dong-lenh.bat"])
 def test_a_batch_file_opened_inside_the_zip_says_to_unzip(name, tmp_path):
     with zipfile.ZipFile(BUNDLE) as archive:
         archive.extract(name, tmp_path)
