@@ -203,7 +203,7 @@ def test_from_an_empty_server_to_the_board(enter, installation, tmp_path):
     ).look("criterion").press("Lưu")
     secretary.press("Thêm hình thức khen thưởng").write("Tên", "Cờ").choose(
         "Số phiếu kín", "Quá nửa số thành viên"
-    ).look("award")
+    ).choose("Trong số đã đủ phiếu", "rank").look("award")
     secretary.press("Lưu").examine("setup")
     links = secretary.invite()
     first = enter(links[0], "so-a")
@@ -451,7 +451,8 @@ def test_a_cross_scored_year_with_a_ballot_by_what_the_first_page_offers(enter, 
     assert head.next_thing() == "Ghi danh sách đơn vị"
     head.write("Tên các đơn vị", "Sở A\nSở B\nSở C").press("Lưu", "2.1 Phát động phong trào")
     head.choose("Cách tính điểm", "Các đơn vị chấm chéo, lấy trung bình").press("Lưu", "Thêm hình thức khen thưởng")
-    head.write("Tên", "Cờ").choose("Số phiếu kín", "Quá nửa số thành viên").press("Lưu")
+    head.write("Tên", "Cờ").choose("Số phiếu kín", "Quá nửa số thành viên")
+    head.choose("Trong số đã đủ phiếu", "Ai xếp hạng cao hơn").press("Lưu")
     assert head.next_thing() == "Gửi lời mời cho các đơn vị"
     links = [field.input_value() for field in head.press("Tạo lời mời").page.locator(".secret").all()]
     clerks = [enter(link, f"so-{letter}") for link, letter in zip(links, "abc", strict=True)]
@@ -713,7 +714,7 @@ def test_a_restored_draft_replaces_the_newer_entry_of_a_colleague_only_after_the
     first.page.reload()
     first.page.locator("#figures .recover").click()
     assert shown(first) == ["Hộ tịch", "1", "10", "8", "3"]
-    first.press("Lưu").see("2 mục chưa lưu được").see("vừa ghi “4,75”")
+    first.press("Lưu").see("2 mục chưa lưu được").see("vừa ghi “4,75 · theo sổ”")
     second.page.reload()
     assert shown(second) == colleagues
     first.press("Lưu").see("Đã lưu 2 mục")
@@ -727,6 +728,51 @@ def test_typed_figures_outlast_the_upload_of_a_damaged_file(enter, installation)
 
     head.page.locator("#figures .recover").click()
     assert [head.field(label).input_value() for label in ("Cải cách", "Chế độ")] == ["25", "9"]
+
+
+def clerk_at_a_form(enter, server):
+    head = enter(server.first_run_link(), "thu-ky")
+    head.open_bloc("Cụm", "bang.docx", word_table()).write("Tên các đơn vị", "Xã A").press("Lưu")
+    return enter(head.invite()[0], "xa-a").press("Bảng chung", "Tổng kết", "Phiếu của mình")
+
+
+def test_a_draft_on_offer_outlasts_the_saving_of_anything_else(enter, installation):
+    clerk = clerk_at_a_form(enter, installation().start())
+    offer = clerk.page.locator("#figures .draft")
+    clerk.write("Thu ngân sách", "35").write("Cải cách", "25").attach("Đính kèm tệp", "bao-cao.pdf", b"1")
+    clerk.page.reload()
+
+    clerk.press("Lưu").see("Không có gì thay đổi")
+    assert offer.is_visible()
+    clerk.write("Chế độ", "9").write("Phát động", "nhiều").press("Lưu").see("1 mục chưa lưu được")
+    assert offer.is_visible()
+    clerk.write("Phát động", "18.0").press("Lưu").see("Đã lưu 1 mục")
+    offer.locator(".recover").click()
+
+    labels = ("Thu ngân sách", "Cải cách", "Phát động", "Chế độ")
+    assert [clerk.field(label).input_value() for label in labels] == ["35", "25", "18", "9"]
+    expect(clerk.page.locator("#figures .missing-files li")).to_have_text([re.compile("Thu ngân sách.*: bao-cao.pdf")])
+    clerk.examine("missing-file").press("Lưu").see("Tổng 87")
+    assert offer.is_visible()  # the file is still missing
+    clerk.attach("Đính kèm tệp", "bao-cao.pdf", b"1").press("Lưu").see("bao-cao.pdf")
+    assert (offer.is_visible(), clerk.page.evaluate("localStorage.length")) == (False, 0)
+
+
+def test_typed_figures_outlast_a_sign_in_that_expires(enter, installation):
+    server = installation().start()
+    clerk = clerk_at_a_form(enter, server).write("Cải cách", "25").write("Chế độ", "9")
+    with server.connect() as database:
+        database.execute("UPDATE django_session SET expire_date = '2001-01-01 00:00:00'")
+        database.commit()
+
+    clerk.click("Lưu").see("Phiên làm việc đã hết")
+    clerk.page.reload()
+    clerk.write("Tên đăng nhập", "xa-a").write("Mật khẩu", PASSWORD).press("Vào")
+    clerk.press("Lưu").see("Không có gì thay đổi").page.locator("#figures .recover").click()
+    clerk.press("Lưu").see("Đã lưu 2 mục")
+
+    assert sorted(server.rows("figure", "value")) == [("25",), ("9",)]
+    assert clerk.page.evaluate("localStorage.length") == 0
 
 
 def test_a_row_that_release_0_25_called_settled_is_confirmed_and_gives_its_former_points(enter, installation):

@@ -1,5 +1,5 @@
 // Keep what is typed until the server has it: send only when it answers, and hold a draft in the browser.
-import { describe, questionsIn } from "./questions.js";
+import { describe, questionsIn, textOf } from "./questions.js";
 
 const PREFIX = "draft:";
 const SENT = "sent-draft";
@@ -27,14 +27,28 @@ export function forgetAllDrafts() {
   });
 }
 
-// The page after a form says whether it was saved. Return the key of that form's draft.
-export function forgetSavedDraft() {
-  return withStorage(() => {
-    const sent = sessionStorage.getItem(SENT);
-    if (document.querySelector(".message.success")) localStorage.removeItem(sent);
-    sessionStorage.removeItem(SENT);
-    return sent;
+// A draft has an entry for each question that was typed in. Another tab may have changed it, so it is read each time.
+const readDraft = (key) => new Map(Object.entries(withStorage(() => JSON.parse(localStorage.getItem(key))) ?? {}));
+
+function editDraft(key, edit) {
+  const draft = readDraft(key);
+  edit(draft);
+  withStorage(() => {
+    if (draft.size) localStorage.setItem(key, JSON.stringify(Object.fromEntries(draft)));
+    else localStorage.removeItem(key);
   });
+}
+
+const forget = (key, questions) => editDraft(key, (draft) => questions.forEach((question) => draft.delete(question)));
+const showsRefusal = () => document.querySelector(".message.error, .entry .problem") !== null;
+
+// An entry leaves its draft only when it was sent and saved, or discarded. The page after a form says whether it was
+// saved. Return the key of that form's draft, and the questions that it sent.
+export function forgetSavedEntries() {
+  const sent = withStorage(() => JSON.parse(sessionStorage.getItem(SENT)));
+  withStorage(() => sessionStorage.removeItem(SENT));
+  if (sent && document.querySelector(".message.success") && !showsRefusal()) forget(sent.key, sent.questions);
+  return sent;
 }
 
 // A form of figures or facts posts the version that it showed, as EDITION.FACTS.FIGURE. The server then asks before
@@ -48,74 +62,98 @@ function earlierVersion(shown, typedOn) {
 
 // A figure, its note and the cells of its tasks are saved as one, so a draft holds them together.
 function fieldsOfRow(field) {
-  const row = field.closest(".field");
+  const row = field.type === "file" ? null : field.closest(".field");
   return row ? [...row.querySelectorAll("[name]:not([type=file])")] : [field];
 }
 
-function holdDraft(form, key, keeper, wasSent) {
+// Keep the draft of a form. *sent* has the questions that this form has just sent, if it has.
+// Return the function that lists the questions whose entries stand in their fields.
+function holdDraft(form, key, keeper, sent) {
   const offer = keeper.querySelector(".draft");
-  const unplaced = keeper.querySelector(".unplaced");
-  const draft = new Map(Object.entries(withStorage(() => JSON.parse(localStorage.getItem(key))) ?? {}));
-  const store = () => withStorage(() => localStorage.setItem(key, JSON.stringify(Object.fromEntries(draft))));
-  const wasRefused = wasSent && document.querySelector(".message.error, .entry .problem") !== null;
   const questionOf = questionsIn(form);
   const fields = () => [...form.querySelectorAll("[name]")];
   const seen = form.elements.seen;
   const shown = new Map(fields().map((field) => [field, field.value]));
-  const hold = (field, description) => {
-    draft.set(questionOf(field), { text: field.value, description, seen: seen?.value, over: shown.get(field) });
+  const questionsInPlace = () => {
+    const draft = readDraft(key);
+    return fields().filter((field) => draft.get(questionOf(field))?.text === textOf(field)).map(questionOf);
   };
-  const isInPlace = (field) => (draft.get(questionOf(field))?.text ?? field.value) === field.value;
+  const questionsOnOffer = () => {
+    const inPlace = new Set(questionsInPlace());
+    return [...readDraft(key).keys()].filter((question) => !inPlace.has(question));
+  };
 
-  for (const field of fields()) {
-    const typed = draft.get(questionOf(field));
-    if (!typed) continue;
-    // What was refused is in the fields again, and the rest is saved.
-    if (wasRefused && field.closest(".unsaved, .entry")) Object.assign(typed, { text: field.value, seen: seen?.value });
-    else if (wasRefused || fieldsOfRow(field).every(isInPlace)) draft.delete(questionOf(field));
-  }
-  if (wasRefused) store();
-  offer.hidden = wasRefused || draft.size === 0;
+  const refused = new Set(showsRefusal() ? sent : []);
+  editDraft(key, (draft) => {
+    const isInPlace = (field) => (draft.get(questionOf(field))?.text ?? textOf(field)) === textOf(field);
+    for (const field of fields()) {
+      const question = questionOf(field);
+      if (!draft.has(question)) continue;
+      if (!refused.has(question)) {
+        if (fieldsOfRow(field).every(isInPlace)) draft.delete(question); // the server has it already
+      } else if (!field.closest(".unsaved, .wrong, .entry")) {
+        draft.delete(question); // only other rows were refused
+      } else if (field.type !== "file") { // what was refused is in its field again; a file is not
+        Object.assign(draft.get(question), { text: field.value, seen: seen?.value });
+      }
+    }
+  });
+  offer.hidden = questionsOnOffer().length === 0;
 
   form.addEventListener("input", ({ target }) => {
-    if (["file", "password", "checkbox"].includes(target.type)) return;
-    for (const field of fieldsOfRow(target)) {
-      hold(field, field === target ? describe(field) : draft.get(questionOf(field))?.description);
-    }
-    store();
+    if (["password", "checkbox"].includes(target.type)) return;
+    editDraft(key, (draft) => {
+      for (const field of fieldsOfRow(target)) {
+        const description = field === target ? describe(field) : draft.get(questionOf(field))?.description;
+        const entry = { text: textOf(field), description, seen: seen?.value, over: shown.get(field) };
+        draft.set(questionOf(field), { ...entry, isFile: field.type === "file" });
+      }
+    });
   });
+
+  // List entries that cannot be put back. They stay in the draft until they are typed again or discarded.
+  const showLeftOver = (notice, entries) => {
+    const list = notice.querySelector("ul");
+    for (const [, typed] of entries) list.appendChild(document.createElement("li")).textContent = typed.description;
+    notice.hidden = entries.length === 0;
+    notice.querySelector(".forget").addEventListener("click", () => {
+      forget(key, entries.map(([question]) => question));
+      notice.hidden = true;
+    });
+  };
   offer.querySelector(".recover").addEventListener("click", () => {
-    const list = unplaced.querySelector("ul");
-    const typedFields = new Map(draft); // filling a field in writes to the draft
-    for (const field of fields().filter((one) => typedFields.has(questionOf(one)))) {
+    const draft = readDraft(key);
+    const inPlace = questionsInPlace();
+    const unplaced = [];
+    const missingFiles = [];
+    for (const field of fields().filter((one) => draft.has(questionOf(one)))) {
       for (const other of fieldsOfRow(field)) if (other.matches(".task *")) other.value = "";
     }
-    for (const [question, typed] of typedFields) {
+    for (const [question, typed] of draft) {
       const field = fields().find((one) => questionOf(one) === question); // a list of tasks grows as it is filled
       const isAsked = isComparable(typed.seen);
-      if (field && (isAsked || [undefined, shown.get(field)].includes(typed.over))) {
+      if (typed.isFile && typed.text !== "") { // no page may choose a file
+        if (!inPlace.includes(question)) missingFiles.push([question, typed]);
+      } else if (field && !typed.isFile && (isAsked || [undefined, shown.get(field)].includes(typed.over))) {
         if (isAsked) seen.value = earlierVersion(seen.value, typed.seen);
         field.value = typed.text;
         field.closest("details")?.setAttribute("open", "");
         if (typed.text !== "" || !field.matches(".task *")) field.dispatchEvent(new Event("input", { bubbles: true }));
       } else if (typed.text !== "" && typed.description) {
-        list.appendChild(document.createElement("li")).textContent = typed.description;
+        unplaced.push([question, typed]);
+      } else { // nobody typed this: it is empty, or came with its row
+        forget(key, [question]);
       }
     }
     offer.hidden = true;
-    unplaced.hidden = !list.hasChildNodes();
+    showLeftOver(keeper.querySelector(".unplaced"), unplaced);
+    showLeftOver(keeper.querySelector(".missing-files"), missingFiles);
   });
   offer.querySelector(".forget").addEventListener("click", () => {
-    draft.clear();
-    store();
+    forget(key, questionsOnOffer());
     offer.hidden = true;
   });
-  unplaced.querySelector(".forget").addEventListener("click", () => {
-    const asked = new Set(fields().map(questionOf));
-    for (const question of draft.keys()) if (!asked.has(question)) draft.delete(question);
-    store();
-    unplaced.hidden = true;
-  });
+  return questionsInPlace;
 }
 
 // Return the class of the notice that says why the form cannot be sent now, or null.
@@ -127,12 +165,12 @@ async function findObstacle(form, { health, member }) {
   return answer.member === member ? null : "stranger";
 }
 
-export function keepTyping(keeper, sentKey) {
+export function keepTyping(keeper, sent) {
   const form = keeper.closest("form");
   const key = `${PREFIX}${keeper.dataset.member}:${form.action.split("#")[0]}`;
   let hasUnsaved = form.querySelector(".unsaved") !== null;
   let isCleared = false;
-  holdDraft(form, key, keeper, key === sentKey);
+  const questionsInPlace = holdDraft(form, key, keeper, sent?.key === key ? sent.questions : []);
   // After Back, the browser itself would fill the fields in by their names.
   if (document.querySelector("[data-question]")) form.autocomplete = "off";
 
@@ -145,7 +183,7 @@ export function keepTyping(keeper, sentKey) {
     for (const notice of keeper.querySelectorAll(".problem")) notice.hidden = !notice.classList.contains(obstacle);
     if (obstacle) return;
     refreshToken(form);
-    withStorage(() => sessionStorage.setItem(SENT, key));
+    withStorage(() => sessionStorage.setItem(SENT, JSON.stringify({ key, questions: questionsInPlace() })));
     hasUnsaved = false;
     isCleared = true;
     form.requestSubmit(event.submitter);

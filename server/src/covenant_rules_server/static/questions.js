@@ -16,12 +16,17 @@ export function questionsIn(form) {
   };
 }
 
+// Return what a field holds; of chosen files, their names.
+export function textOf(field) {
+  return field.type === "file" ? [...field.files].map((file) => file.name).join(", ") : field.value;
+}
+
 // Return what was typed, after its criterion and its label.
 export function describe(field) {
   const heading = field.closest(".field, .reason")?.parentElement.querySelector(":scope > h3")?.cloneNode(true);
   heading?.querySelector(".score")?.remove();
   const criterion = heading?.textContent ?? field.closest("[role=group]")?.getAttribute("aria-label");
   const label = field.getAttribute("aria-label") ?? field.labels[0]?.textContent;
-  const text = field.selectedOptions?.[0]?.text ?? field.value;
+  const text = field.selectedOptions?.[0]?.text ?? textOf(field);
   return [criterion, label, text].filter(Boolean).map((part) => part.trim()).join(": ");
 }

@@ -1,5 +1,5 @@
 // Every page works without scripts. They add points while typing, and keep typed text until it is saved.
-import { forgetAllDrafts, forgetSavedDraft, keepTyping } from "./keeper.js";
+import { forgetAllDrafts, forgetSavedEntries, keepTyping } from "./keeper.js";
 import { showPoints } from "./points.js";
 
 const PATIENCE = 15_000; // milliseconds, after which somebody who stopped a request may send it again
@@ -61,5 +61,5 @@ document.addEventListener("change", showFileNames);
 for (const form of document.querySelectorAll(".sign-out")) form.addEventListener("submit", forgetAllDrafts);
 document.querySelectorAll("#select-all").forEach(offerSelectAll);
 document.querySelectorAll("form[data-points]").forEach(showPoints);
-const sentKey = forgetSavedDraft();
-for (const keeper of document.querySelectorAll(".keeper")) keepTyping(keeper, sentKey);
+const sent = forgetSavedEntries();
+for (const keeper of document.querySelectorAll(".keeper")) keepTyping(keeper, sent);
