@@ -2,7 +2,8 @@
 
 A `Membership` gives an account a role in a year, or in the whole installation. A *shared link* is an account with a
 key and no password. An *assessor* appraises only certain people, and has one more membership for each of them.
-The *actor* is who makes a change, and under whose name it is logged.
+The *actor* is who makes a change, and under whose name it is logged. Whatever somebody ends is also noted as a
+`Revocation`, so that no restore brings it back.
 """
 
 from __future__ import annotations
@@ -21,8 +22,9 @@ from django.utils.translation import gettext as _
 
 from covenant_rules_server.environment import write_secret
 from covenant_rules_server.errors import RefusedError
-from covenant_rules_server.models import Event, Invitation, Member, Membership, Role, Token, Year, new_key
+from covenant_rules_server.models import Event, Invitation, Member, Membership, Revocation, Role, Token, Year, new_key
 from covenant_rules_server.services.acts import Actor
+from covenant_rules_server.state.revocations import GRANTED, Place
 from covenant_rules_server.state.words import words_of
 
 INVITATION_LIFE = timedelta(days=14)
@@ -83,8 +85,9 @@ def accept(invitation: Invitation, member: Member) -> None:
 
 def grant(actor: Actor, member: Member, year: Year | None, role: str, unit: str = "") -> None:
     """Give an account a role."""
-    _membership, is_new = Membership.objects.get_or_create(member=member, year=year, role=role, unit=unit)
+    membership, is_new = Membership.objects.get_or_create(member=member, year=year, role=role, unit=unit)
     if is_new:
+        Revocation.supersede(Place.of(membership.year_id).role(membership), GRANTED)
         with words_of(year) if year else nullcontext():  # an invitation or a new year comes from no page of the year
             actor.log(year, Event.Kind.GRANT, f"{member.name}: {Role(role).label}", unit)
 
@@ -100,12 +103,19 @@ def _end_role(actor: Actor, membership: Membership) -> None:
     """Delete a membership with what depends on it: a manager's invitations and tokens, an assessor's people."""
     if membership.role in (Role.HEAD, Role.ADMIN):
         scope = {"year": membership.year} if membership.year else {}  # an administrator's are of any year
-        for table in (Invitation, Token):
-            table.objects.filter(by=membership.member, **scope).delete()
+        Invitation.objects.filter(by=membership.member, **scope).delete()
+        for token in Token.objects.filter(by=membership.member, **scope):
+            _revoke_token(token)
     text = f"{membership.member.name}: {membership.get_role_display()}"
     actor.log(membership.year, Event.Kind.DISMISS, text, membership.unit)
     if membership.role == Role.ASSESSOR and not membership.unit:  # the role itself, and not one of its assignments
-        _assignments(membership).delete()
+        for assignment in _assignments(membership):
+            _revoke_role(assignment)
+    _revoke_role(membership)
+
+
+def _revoke_role(membership: Membership) -> None:
+    Revocation.record(Place.of(membership.year_id).role(membership))
     membership.delete()
 
 
@@ -124,7 +134,7 @@ def assign(actor: Actor, membership: Membership, people: Collection[str]) -> Non
     for assignment in _assignments(membership):
         if assignment.unit not in people:
             actor.log(membership.year, Event.Kind.DISMISS, f"{member.name}: {Role.ASSESSOR.label}", assignment.unit)
-            assignment.delete()
+            _revoke_role(assignment)
     for person in people:
         grant(actor, member, membership.year, Role.ASSESSOR, person)
 
@@ -181,6 +191,8 @@ def change_link(actor: Actor, link: Membership, *, enabled: bool) -> None:
         _keep_a_manager(link)
     link.member.key = new_key() if enabled else None
     link.member.save(update_fields=["key"])
+    for year in link.member.memberships.values_list("year", flat=True):  # a link goes on into the next year
+        Revocation.record(Place.of(year).link(link.member), link.member.key or "")
     actor.log(link.year, Event.Kind.LINK, link.get_role_display() if enabled else _("Tắt liên kết"), link.unit)
 
 
@@ -220,7 +232,8 @@ def _add_missing_links(year: Year, units: Collection[str]) -> None:
 def make_token(actor: Actor, year: Year | None, name: str) -> str:
     """Return a new token with which a program reads published results."""
     key = new_key()
-    Token.objects.create(**actor.stamp(), year=year, name=name, digest=digest_of(key))
+    token = Token.objects.create(**actor.stamp(), year=year, name=name, digest=digest_of(key))
+    Revocation.supersede(Place.of(token.year_id).tokens(name), _digests_of_namesakes(token))
     actor.log(year, Event.Kind.TOKEN, name)
     return key
 
@@ -229,7 +242,17 @@ def make_token(actor: Actor, year: Year | None, name: str) -> str:
 def end_token(actor: Actor, token: Token) -> None:
     """End a token."""
     actor.log(token.year, Event.Kind.END_TOKEN, token.name)
+    _revoke_token(token)
+
+
+def _revoke_token(token: Token) -> None:
     token.delete()
+    Revocation.record(Place.of(token.year_id).tokens(token.name), _digests_of_namesakes(token))
+
+
+def _digests_of_namesakes(token: Token) -> str:
+    """Return the digests of the stored tokens that have the year and the name of *token*."""
+    return " ".join(Token.objects.filter(year=token.year_id, name=token.name).values_list("digest", flat=True))
 
 
 def _keep_a_manager(leaving: Membership) -> None:

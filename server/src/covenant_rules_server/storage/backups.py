@@ -19,10 +19,10 @@ from django.utils.timezone import localtime
 from django.utils.translation import gettext as _
 
 from covenant_rules_server.errors import RefusedError
-from covenant_rules_server.models import Event, Year, new_key
+from covenant_rules_server.models import Event, Revocation, Year, new_key
 from covenant_rules_server.state import log
 from covenant_rules_server.storage import sqlite_files
-from covenant_rules_server.storage.ended_access import AccessBefore, end_again
+from covenant_rules_server.storage.ended_access import end_again
 
 APP = "covenant_rules_server"
 BATCH = 1_000  # rows without files
@@ -93,7 +93,7 @@ def restore(source: Path, person: str = "") -> Path:
             # Keep the present data, and note each year's acts, to tell afterwards which years have changed.
             replaced = back_up(new_backup_path("before-restore"))
             digests_before = _digests_of_years()
-            access_before = AccessBefore.read()
+            revocations = list(Revocation.objects.all())
 
             _execute(f"DELETE FROM {name}" for name in names)  # noqa: S608  (the names of our own tables)
             with sqlite_files.connect(upgraded) as database:
@@ -101,7 +101,7 @@ def restore(source: Path, person: str = "") -> Path:
             _execute(connection.ops.sequence_reset_sql(no_style(), tables))  # new ids must follow the copied ones
             Year.objects.update(cache_key=new_key())  # the ids in cached keys may mean other acts now
             _announce(digests_before, person)
-            end_again(access_before)
+            end_again(revocations)
     return replaced
 
 

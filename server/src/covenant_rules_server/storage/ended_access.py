@@ -1,77 +1,67 @@
-"""Keep closed, across a restore, the access that was ended after the backup was made.
+"""Keep ended access ended across any number of restores, by the table `Revocation`.
 
-What was ended is read from the log of the replaced data. That something is merely missing there proves nothing: the
-backup may be the later one, or that of another machine.
+That something is merely missing from the replaced data proves nothing: the backup may be the later one, or that of
+another machine.
 """
 
 from __future__ import annotations
 
-from attrs import frozen
+from collections.abc import Iterable, Mapping
 
-from covenant_rules_server.models import Event, Invitation, Member, Membership, Token, Year
-
-ENDINGS = (Event.Kind.DISMISS, Event.Kind.END_TOKEN, Event.Kind.LINK, Event.Kind.PASSWORD)
-ROLE_FIELDS = ("member__name", "year", "role", "unit")
+from covenant_rules_server.models import Invitation, Member, Membership, Revocation, Role, Token, Year
+from covenant_rules_server.state.revocations import GRANTED, Place
 
 
-@frozen
-class AccessBefore:
-    """Who had access just before a restore, and the log's *endings* of access."""
+def end_again(replaced: Iterable[Revocation]) -> None:
+    """Add the revocations of the *replaced* data to the restored ones, and end all that they name.
 
-    members: dict[str, Member]
-    roles: set[tuple[object, ...]]
-    tokens: set[str]
-    endings: list[Event]
-
-    @classmethod
-    def read(cls) -> AccessBefore:
-        """Return the access as it is now."""
-        return cls(
-            {member.name: member for member in Member.objects.all()},
-            set(Membership.objects.values_list(*ROLE_FIELDS)),
-            set(Token.objects.values_list("digest", flat=True)),
-            list(Event.objects.filter(kind__in=ENDINGS).select_related("by")),
-        )
-
-
-def end_again(before: AccessBefore) -> None:
-    """End all restored invitations, and each account, role, token, link and password that had been ended."""
+    All invitations end too, since the backup cannot know which were used or cancelled.
+    """
+    successors = _merge(replaced)
     Invitation.objects.all().delete()
-    closed = [name for name, member in before.members.items() if not member.has_usable_password()]
-    for member in Member.objects.filter(name__in=closed):
-        member.password = before.members[member.name].password
-        member.save()
-        member.memberships.all().delete()
-        Token.objects.filter(by=member).delete()
-
-    known = set(Event.objects.filter(kind__in=ENDINGS).values_list("kind", "at"))
-    years = {None, *Year.objects.values_list("pk", flat=True)}
-    for event in before.endings:
-        if (event.kind, event.at) not in known and event.year_id in years:
-            if event.by and event.kind == Event.Kind.PASSWORD:  # somebody changed their own
-                event.text = event.by.name
-            _repeat(event, before)
-            # The log keeps it, so that a further restore repeats it too. Its author may have no account here.
-            event.pk = None
-            event.by = None
-            event.save()
+    _replace_passwords(successors)
+    for year in (None, *Year.objects.values_list("pk", flat=True)):
+        place = Place.of(year)
+        for membership in Membership.objects.filter(year=year).select_related("member"):
+            if place.link(membership.member) in successors:
+                key = successors[place.link(membership.member)]
+                Member.objects.filter(pk=membership.member_id).update(key=key or None)
+            if successors.get(place.role(membership), GRANTED) != GRANTED:
+                _end_role(membership)
+        for token in Token.objects.filter(year=year):
+            if token.digest not in successors.get(place.tokens(token.name), token.digest):
+                token.delete()
 
 
-def _repeat(event: Event, before: AccessBefore) -> None:
-    """Do to the restored data what an *event* did. Its text names a token, or begins with the name of an account."""
-    name = event.text.partition(":")[0]
-    ended_tokens = Token.objects.exclude(digest__in=before.tokens)
-    if event.kind == Event.Kind.END_TOKEN:
-        ended_tokens.filter(year=event.year_id, name=event.text).delete()
-    elif event.kind == Event.Kind.DISMISS:
-        ended_tokens.filter(by__name=name).delete()
-        for role in Membership.objects.filter(member__name=name, year=event.year_id):
-            if (name, role.year_id, role.role, role.unit) not in before.roles:
-                role.delete()
-    elif event.kind == Event.Kind.PASSWORD and name in before.members:
-        Member.objects.filter(name=name).update(password=before.members[name].password)
-    elif event.kind == Event.Kind.LINK:
-        for link in Member.objects.filter(password="", memberships__year=event.year_id, memberships__unit=event.unit):
-            if link.name in before.members:
-                link.key = before.members[link.name].key
-                link.save()
+def _merge(replaced: Iterable[Revocation]) -> dict[str, str]:
+    """Store the later revocation of each subject, and return the successors by subject."""
+    latest = {revocation.subject: revocation for revocation in Revocation.objects.all()}
+    for revocation in replaced:
+        restored = latest.get(revocation.subject)
+        if restored is None or restored.at <= revocation.at:
+            latest[revocation.subject] = revocation
+    Revocation.objects.all().delete()
+    Revocation.objects.bulk_create(
+        Revocation(subject=subject, successor=kept.successor, at=kept.at) for subject, kept in latest.items()
+    )
+    return {subject: kept.successor for subject, kept in latest.items()}
+
+
+def _replace_passwords(successors: Mapping[str, str]) -> None:
+    """Give each account its latest password. A closed one loses its roles and tokens too."""
+    for member in Member.objects.exclude(password=""):  # not the shared links
+        member.password = successors.get(f"password {member.name}", member.password)
+        Member.objects.filter(pk=member.pk).update(password=member.password)  # `save` would note a change of today
+        if not member.has_usable_password():
+            member.memberships.all().delete()
+            Token.objects.filter(by=member).delete()
+
+
+def _end_role(membership: Membership) -> None:
+    """Delete a restored role with what depends on it, of which the data that ended the role may not have known."""
+    if membership.role in (Role.HEAD, Role.ADMIN):
+        scope = {"year": membership.year_id} if membership.year_id else {}  # an administrator's are of any year
+        Token.objects.filter(by=membership.member, **scope).delete()
+    if membership.role == Role.ASSESSOR and not membership.unit:
+        membership.member.memberships.filter(year=membership.year_id, role=Role.ASSESSOR).delete()
+    Membership.objects.filter(pk=membership.pk).delete()

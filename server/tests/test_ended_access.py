@@ -1,0 +1,39 @@
+"""Whatever is backed up and restored, and in whatever order, access that was ended stays ended.
+
+A backup needs committed data, so each check runs in a process of its own, from `restores.py`.
+"""
+
+import subprocess
+import sys
+
+import pytest
+
+from .conftest import ROOT
+
+
+def run(installation, *arguments):
+    server = installation()
+    server.run("upgrade").check_returncode()
+    command = [sys.executable, "-m", "tests.restores", *map(str, arguments)]
+    outcome = subprocess.run(
+        command, cwd=ROOT / "server", env=server.environment, capture_output=True, text=True, check=False
+    )
+    assert outcome.returncode == 0, outcome.stderr[-4000:]
+    return outcome.stdout
+
+
+@pytest.mark.slow
+def test_backups_restores_and_endings_in_any_order(installation, pytestconfig):
+    first = pytestconfig.getoption("first_seed")
+    count = pytestconfig.getoption("long_sequences")
+    assert int(run(installation, "drawn", first, count)) > 0  # so often did a backup hold what had been ended
+
+
+@pytest.mark.slow
+def test_two_restores_after_each_kind_of_ending(installation):
+    assert run(installation, "two_restores") == "ok\n"
+
+
+@pytest.mark.slow
+def test_the_log_of_an_earlier_release_says_what_was_ended(installation):
+    assert run(installation, "earlier_release") == "ok\n"
