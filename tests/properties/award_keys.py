@@ -13,6 +13,7 @@ from covenant_rules._testing.years.strategy import seeded_tape
 SEEDS = [*range(600), *range(600, 2100, 3)]
 OFFICE_SEEDS = range(60)  # for the rules of periods
 WORDS = {"covenant", "id", "title", "source", "note", "because", "authority", "illustrative", "ballot.manner"}
+WORDS |= {"awards.groups"}  # their titles
 LIMITS_OF_FACTS = {"ballot.written", "quota.exception"}  # they only say which facts are refused (E883, E891)
 NOT_DECIDING = WORDS | LIMITS_OF_FACTS
 EXCUSED = {

@@ -282,12 +282,12 @@ def days_between_two_lines(sheet: Sheet, data: st.DataObject) -> str:
 @plants("E300")
 def year_backwards(sheet: Sheet, data: st.DataObject) -> str:
     sheet["year"] = {"from": "2026-12-31", "to": str(data.draw(st.dates(date(2026, 1, 1), date(2026, 12, 30))))}
-    return f"ends on {sheet['year']['to']}"
+    return f"ends before that, on {sheet['year']['to']}"
 
 
 @plants("W314")
 def line_of_another_year(sheet: Sheet, data: st.DataObject) -> str:
-    spans = [{"to": "2025-12-31"}, {"from": "2027-01-01"}, {"from": "2026-07-01", "to": "2026-06-30"}]
+    spans = [{"to": "2025-12-31"}, {"from": "2027-01-01"}]
     bonus = {
         "bonus": "core.if_any",
         "with": {"lose": 1},

@@ -43,6 +43,7 @@ from covenant_rules._engine.formula.quantity import Unit, meant_factor, parse_da
 from covenant_rules._engine.model.covenant import Covenant, Criterion, Free
 from covenant_rules._engine.model.terms import Dates, Id, Weight, Whole
 from covenant_rules._engine.model.values import Plain, Scalar
+from covenant_rules._engine.rules.ready import day_text
 
 if TYPE_CHECKING:
     from covenant_rules._compiler.documents.problems import Document, PathKey, Places, Problems
@@ -57,6 +58,7 @@ NOT_A_WHOLE_NUMBER = "E213"
 NOT_A_BOOLEAN = "E214"
 INVALID_TEXT = "E215"
 UNKNOWN_CHOICE = "E216"
+REVERSED_DATES = "E300"
 NOT_STATED = "E878"
 
 S = TypeVar("S")
@@ -101,14 +103,16 @@ def structure(
 ) -> S | None:
     """Return *document* as an object of the class *shape*, or None with all that is wrong added to *problems*.
 
-    *more* teaches the converter types that only this file has.
+    *more* teaches the converter types that only this file has. Dates that end before they begin are added to
+    *problems* too, but the object is still returned, so that a stored year opens to be mended.
     """
     places = problems.places
     is_from_program = places.in_paths  # only data that never was a file has paths for places
     try:
         return _converter(more).structure(document.value, shape)
     except (BaseValidationError, CovenantError) as error:
-        for path, is_at_key, problem in _flatten_errors(error, (), places):
+        errors = list(_flatten_errors(error, (), places))
+        for path, is_at_key, problem in errors:
             span = _cell_of_named_key(problem, path, places) or places.of(path, key=is_at_key)
             # "Did you mean X?" is no help for an unknown key if X is written there too.
             reworded = places.without_taken_suggestion(problem, path) if is_at_key else problem
@@ -116,7 +120,9 @@ def structure(
             if problem.code == MISSING_KEY and is_from_program and _is_lone_node(document, shape):
                 reworded = with_help(reworded, word("calls.whole_covenant"))
             problems.diagnostics.append(places.with_column_heads(evolve(reworded, span=span)))
-        return None
+    if all(problem.code == REVERSED_DATES for _, _, problem in errors):
+        return _converter(more, checks_dates=False).structure(document.value, shape)
+    return None
 
 
 def _cell_of_named_key(problem: Diagnostic, path: PathKey, places: Places) -> Span | None:
@@ -162,7 +168,7 @@ def _flatten_errors(
                 advice = word("calls.model_class").filled(**problem.values)
                 yield path, False, with_help(problem, advice)
             else:
-                yield path, False, problem
+                yield path, problem.code == REVERSED_DATES, problem
     elif isinstance(error, KeyError):  # a missing key, which cattrs has put last in the path
         key, parent = error.args[0], path[:-1]
         stated_type = _stated_type(error)
@@ -317,7 +323,7 @@ _HOOKS: tuple[tuple[Any, Callable[[Any, Any], Any]], ...] = (
 
 
 @cache
-def _converter(more: Hooks | None) -> Converter:
+def _converter(more: Hooks | None, *, checks_dates: bool = True) -> Converter:
     """Return the cattrs converter for all files, with the hooks that *more* registers for one of them."""
     converter = Converter(forbid_extra_keys=True)
     for kind, hook in _HOOKS:
@@ -336,9 +342,20 @@ def _converter(more: Hooks | None) -> Converter:
     converter.register_structure_hook_func(
         lambda kind: hasattr(kind, "parse"), lambda value, kind: kind.parse(text_of(value))
     )
+    if checks_dates:
+        converter.register_structure_hook(Dates, partial(_ordered, shape_hook(Dates, converter)))
     if more is not None:
         more(converter)
     return converter
+
+
+def _ordered(read: Callable[[Plain, Any], Dates], value: Plain, kind: Any) -> Dates:
+    """Return the dates that *value* writes, and refuse those that end before they begin."""
+    dates = read(value, kind)
+    if dates.first and dates.last and dates.first > dates.last:
+        first, last = day_text(dates.first), day_text(dates.last)
+        raise SpecError(diagnostic(REVERSED_DATES, first=first, last=last))
+    return dates
 
 
 def _has_origin(origins: Sequence[Any], kind: object) -> bool:

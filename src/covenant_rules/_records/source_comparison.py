@@ -137,9 +137,9 @@ def _differences(
     finder = evolve(finder, recorded_stage=expected.stage)
     actual, _ = finder.extract(links, name, problems, with_vetoes=True)
     if actual is not None:
-        # The year may have been loaded without its awards, so who is barred from them is not compared.
+        # The year may have been loaded without its awards, so bars and violations are not compared.
         if bloc.awards is None:
-            actual = evolve(actual, barred=expected.barred)
+            actual = evolve(actual, barred=expected.barred, violations=expected.violations)
         # The first linked records lack these two lists of units.
         if not (expected.idle or expected.unranked):
             actual = evolve(actual, idle=(), unranked={})
@@ -157,4 +157,5 @@ def _results(extract: Extract) -> object:
     history = {evolve(award, origin="") for award in extract.history}
     barred = {unit: bar.value for unit, bar in extract.barred.items()}
     titles = (extract.title, extract.awards, extract.people)
-    return (titles, extract.edition, extract.year, units, values, history, barred)
+    conduct = (barred, extract.violations)
+    return (titles, extract.edition, extract.year, units, values, history, conduct)

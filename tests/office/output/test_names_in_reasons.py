@@ -149,11 +149,11 @@ def test_an_undecided_class_names_what_it_waits_for_beside_a_refused_one(head_of
     assert awaited.en == "Not yet rated: The class of the body that this person heads is not known (20.6)"
 
 
-def test_a_linked_group_is_named_by_its_result_and_not_by_the_body_of_another(head_of_a_body_without_class):
+def test_a_linked_group_is_named_by_its_title_and_not_by_the_body_of_another(head_of_a_body_without_class):
     grounds = head_of_a_body_without_class
     verdict = grounds.conclusions.verdict("hoan-thanh-xuat-sac", "a1")
 
     told = " ".join(grounds.obstacle(reason).en for reason in grounds.reasons(verdict))
 
-    assert "Good in “Assessment of bodies" in told
+    assert "“Heads of a body rated good”" in told
     assert "Phòng K" not in told

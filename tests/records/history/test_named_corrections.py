@@ -45,6 +45,7 @@ IN_SOURCES = {
     "short-form-keeps-target",
     "same-cause-replaces-its-line",
     "vetoes-follow-links",
+    "violations-follow-their-unit",
     "merged-label-is-no-unit",
     "scale-before-digits-is-read",
     "renumbering-is-followed",

@@ -34,7 +34,6 @@ if TYPE_CHECKING:
 UNUSED_MEASURE = "W301"
 PERCENT_AND_POINTS = "W311"
 DAY_WITHOUT_AWARD = "W312"
-YEAR_REVERSED = "E300"
 NEVER_IN_FORCE = "W314"
 NO_SOURCE = "W315"
 BODY_HAS_ENDED = "W318"
@@ -152,19 +151,18 @@ def _reported_measures(
 
 
 def _check_dates(covenant: Covenant, problems: Problems) -> None:
-    """Warn of a year that ends before it begins, a line that is never in force, and a day without a scoring line.
+    """Warn of a line that is never in force, and of a day without a scoring line.
 
     Only several scoring lines with dates must cover the year. A single one is a criterion that begins or ends within
     the year, and its `not_applicable` says what holds on the other days.
     """
     places = problems.places
     first, last = covenant.year.first, covenant.year.last
-    if first and last and first > last:
-        problems.add(YEAR_REVERSED, ("year",), key=True, first=day_text(first), last=day_text(last))
+    if not covenant.year.meets(ALWAYS):  # it ends before it begins, which reading has refused
         return
     for criterion in covenant.criteria:
         for line in criterion.lines:
-            if not line.valid.meets(covenant.year):
+            if line.valid.meets(ALWAYS) and not line.valid.meets(covenant.year):
                 problems.add(
                     NEVER_IN_FORCE, (*places.items[line.id], "valid"), key=True, line=line.id
                 )

@@ -7,9 +7,10 @@ from itertools import pairwise
 from covenant_rules._compiler.documents.problems import PathKey
 from covenant_rules._compiler.policy.context import Context, all_conditions
 from covenant_rules._compiler.policy.period_rules import OVERLAPPING_TERMS, read_term
-from covenant_rules._engine.model.conditions import InPeriods
+from covenant_rules._engine.model.conditions import InPeriods, classes_meant
 from covenant_rules._engine.model.policy import ClassedTerm, counted_terms
 
+ORDERS_DIFFER = "E667"
 NOTHING_TO_COUNT = "E860"
 TERM_NOT_COUNTABLE = "E861"
 CLASS_NOT_IN_TERM = "E862"
@@ -52,11 +53,17 @@ def _check_apart(terms: tuple[ClassedTerm, ...], path: PathKey, context: Context
 def _check_class(
     name: str, terms: tuple[ClassedTerm, ...], path: PathKey, context: Context
 ) -> None:
-    for term in terms:
-        known = [rule.id for rule in term.policy.classes]
-        if name not in known:
-            at = context.problems.places.path_of_name(name, "class", path)
+    """Report a class, or a range such as `>= good`, that a term lacks, or that means other classes in another term."""
+    at = context.problems.places.path_of_name(name, "class", path)
+    orders = [[rule.id for rule in term.policy.classes] for term in terms]
+    in_any_term = {meant for known in orders for meant in classes_meant(name, known)}
+    for term, known in zip(terms, orders, strict=True):
+        meant = set(classes_meant(name, known))
+        if not meant:
             context.problems.add_unknown_name(
                 CLASS_NOT_IN_TERM, at, name=name, names=known, period=term.title
             )
+            return
+        if in_any_term.intersection(known) != meant:
+            context.problems.add(ORDERS_DIFFER, at, name=name)
             return

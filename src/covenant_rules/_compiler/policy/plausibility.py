@@ -83,6 +83,9 @@ def check_units_or_people(
     for simple, tested_on in _simple_conditions(policy, condition, to, set()):
         if tested_on in entrant_kinds(policy, simple):
             continue
+        ballots = simple.names if isinstance(simple, Marked) and simple.what == "passed" else ()
+        if ballots and all(policy.chosen_by(name) == {tested_on} for name in ballots):
+            continue  # the votes for the others are refused where they stand
         if tested_on is To.UNITS:
             code = ONLY_OF_PEOPLE
         elif is_unit_level_condition(simple):  # such as a class: the person's unit is tested

@@ -35,6 +35,8 @@ def check_names(context: Context) -> None:
     """Report ids that are defined twice or never used, and references in rules and facts that name nothing."""
     defined = _check_definitions(context)
     known = _known_names(context, defined)
+    if not context.policy.periods:  # a month has the titles of the year's groups
+        _check_titled_groups(context, known["group"])
     for reference in context.references:
         # `award: any` and `veto: any` name no particular one.
         is_wildcard = reference.key in ("award", "veto") and reference.name == ANY
@@ -64,6 +66,17 @@ def _check_definitions(context: Context) -> Mapping[str, list[str]]:
                 context.problems.add(NEVER_USED, (section, number, "id"), name=entry.id)
             defined[sort].append(entry.id)
     return defined
+
+
+def _check_titled_groups(context: Context, known: Collection[str]) -> None:
+    """Report a group with two titles, and a title for a group that does not exist."""
+    titled = set()
+    for number, group in enumerate(context.shape.groups):
+        if group.id in titled:
+            context.problems.add(WRITTEN_TWICE, ("groups", number, "id"), id=group.id)
+        elif group.id not in known:
+            context.problems.add(NEVER_USED, ("groups", number, "id"), name=group.id)
+        titled.add(group.id)
 
 
 def _known_names(context: Context, defined: Mapping[str, list[str]]) -> dict[str, Collection[str]]:

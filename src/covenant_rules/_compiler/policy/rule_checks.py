@@ -5,6 +5,8 @@ from __future__ import annotations
 from collections import defaultdict
 from collections.abc import Iterable
 
+from covenant_rules._common.language import word
+from covenant_rules._compiler.documents.problems import PathKey
 from covenant_rules._compiler.policy import plausibility
 from covenant_rules._compiler.policy.context import Context
 from covenant_rules._compiler.policy.structuring import CONDITION_KINDS
@@ -15,12 +17,15 @@ from covenant_rules._engine.model.policy import (
     NEXT,
     NONE,
     AwardRule,
+    Ballot,
     Below,
     ClassRule,
+    Count,
     Denominator,
     To,
 )
 
+VOTES_FOR_NO_CANDIDATE = "E666"
 CONTRADICTORY_CONDITIONS = "E873"
 INVALID_SHARE = "E876"
 INVALID_CONDITION = "E877"
@@ -175,6 +180,30 @@ def check_ballot_results(context: Context) -> None:
             continue
         for keys, value, most in ballot.impossible(count):
             context.problems.add(TOO_MANY_VOTES, (*path, *keys), value=value, most=most)
+        _check_candidates(context, ballot, count)
+
+
+def _check_candidates(context: Context, ballot: Ballot, count: Count) -> None:
+    """Refuse votes for a person in a ballot that chooses units, and for a unit in one that chooses people."""
+    chosen = context.policy.chosen_by(ballot.id)
+    if To.PEOPLE not in chosen:
+        others = {person.person: person.title for person in context.policy.year.people}
+        sort = word("files.only_units")
+    elif To.UNITS not in chosen:
+        others = {unit.unit: unit.title for unit in context.bloc.registrations}
+        sort = word("files.only_people")
+    else:
+        return
+    path = ("facts", "ballots", ballot.id)
+    places: dict[str, PathKey] = {
+        who: (*path, "stated", number) for number, who in enumerate(count.stated)
+    }
+    places |= {who: (*path, "votes", who) for who, votes in (count.votes or {}).items() if votes}
+    for who, at in places.items():
+        if who in others:
+            context.problems.add(
+                VOTES_FOR_NO_CANDIDATE, at, who=others[who], ballot=ballot.title, sort=sort
+            )
 
 
 def check_facts(context: Context) -> None:

@@ -34,7 +34,14 @@ from covenant_rules._engine.model.conditions import (
     Not,
     OfUnit,
 )
-from covenant_rules._engine.model.policy import ALL, NEXT, AwardRule, ClassRule, Policy
+from covenant_rules._engine.model.policy import (
+    ALL,
+    NEXT,
+    AwardRule,
+    ClassRule,
+    Policy,
+    earlier_awards_meant,
+)
 
 
 class State(StrEnum):
@@ -214,6 +221,7 @@ def _who_held_award(facts: Facts, condition: Held, everybody: AbstractSet[str]) 
     first_day = facts.standings.covenant.year.first
     assert first_day is not None  # loading refuses this condition without dates (E889)
     years = set(range(first_day.year - condition.years, first_day.year))
+    awards = earlier_awards_meant(facts.policy, condition.award)
     needed = condition.years if condition.every else condition.times
     sure = set()
     possible = set()
@@ -221,13 +229,13 @@ def _who_held_award(facts: Facts, condition: Held, everybody: AbstractSet[str]) 
     on_record = {*facts.recorded.get("earlier", {}), *facts.recorded.get("earlier_open", {})}
     for who in on_record & everybody:
         in_any_year = tuple(
-            fact for fact in facts.stored_facts(who, "earlier") if fact.name == condition.award
+            fact for fact in facts.stored_facts(who, "earlier") if fact.name in awards
         )
         recent = tuple(fact for fact in in_any_year if fact.value.low in years)
         undecided = tuple(
             fact
             for fact in facts.stored_facts(who, "earlier_open")
-            if fact.name == condition.award and fact.value.low in years
+            if fact.name in awards and fact.value.low in years
         )
         # Years are counted, not facts, so that an award that is on record twice counts once.
         if len({fact.value.low for fact in recent}) >= needed:

@@ -238,7 +238,7 @@ def _post_facts(policy: Policy, standings: Standings) -> Iterator[Fact]:
 def _post_group_facts(policy: Policy, standings: Standings) -> Iterator[Fact]:
     """Yield a membership for each holder of a post that the policy names as a group."""
     for post in posts_as_groups(policy, standings.bloc):
-        description = phrase("group", policy.title(post))
+        description = phrase("group", policy.group_title(post))
         for result in standings:
             if post in posts_held(standings, result.unit):
                 yield Fact(result.unit, "group", post, YES, description)
@@ -253,7 +253,8 @@ def _stated_facts(policy: Policy, everybody: Sequence[str]) -> Iterator[Fact]:
     lists = {"registered": year.registered, "proposed": year.proposed, "group": year.groups}
     for what, members_by_name in lists.items():
         for name, members in (members_by_name or {}).items():
-            description = phrase(what, policy.title(name))
+            title = policy.group_title(name) if what == "group" else policy.title(name)
+            description = phrase(what, title)
             yield from (Fact(who, what, name, YES, description) for who in members)
     for violation in year.violations or ():
         key = "violation_noted" if violation.note else "violation"
@@ -276,9 +277,15 @@ def _stated_facts(policy: Policy, everybody: Sequence[str]) -> Iterator[Fact]:
 
 
 def _linked_facts(policy: Policy, links: Links) -> Iterator[Fact]:
-    """Yield what linked results give: who is barred from awards, who is in a group, and earlier awards."""
+    """Yield what linked results give: bars from awards, violations, who is in a group, and earlier awards."""
     for unit, bar in links.barred.items():
         yield Fact(unit, "barred", ALL, bar.value, bar.origin)
+    if not policy.periods:  # a linked violation has no period, so it counts for the year alone
+        for violation in links.violations:
+            description = phrase("violation", ViolationKind(violation.kind))
+            yield Fact(
+                violation.unit, "violation", violation.kind, YES, description, violation.origin
+            )
     # A membership is yes, no, or still open while the linked result is; each has its own sentence.
     keys = {YES: "links.member", NO: "links.not_member"}
     for group, members in links.groups.items():

@@ -40,6 +40,7 @@ from covenant_rules._engine.compiled.links import (
     Extract,
     Figures,
     LinkedValue,
+    LinkedViolation,
     SourceStandings,
 )
 from covenant_rules._engine.compiled.own_lines import own_items
@@ -548,6 +549,7 @@ class Links:
         groups: by group, then by unit: whether it is a member.
         earlier: None where no source is an earlier year.
         barred: the units that a source bars from awards here too.
+        violations: those that the member blocs have recorded of their units.
         counterparts: by source, then by unit: the units there whose results are its own.
         standings: the sources themselves, which a year recomputed from its record lacks.
         shape: the links as they are written, for the covenant to sign.
@@ -567,6 +569,7 @@ class Links:
     )
     shape: shapes.Links | None = field(default=None, eq=False, repr=False)
     vetoing: tuple[str, ...] = field(default=(), eq=False, repr=False)
+    violations: tuple[LinkedViolation, ...] = ()
 
     @property
     def illustrative(self) -> bool:

@@ -47,6 +47,15 @@ class EarlierAward:
 
 
 @frozen
+class LinkedViolation:
+    """A violation that the bloc of a *unit* has recorded. Its note stays there; *origin* names that bloc."""
+
+    unit: str
+    kind: str
+    origin: str
+
+
+@frozen
 class Extract:
     """The results that a year takes from one linked year. A record stores them, and so verifies without that year.
 
@@ -56,6 +65,7 @@ class Extract:
         idle: the units with nothing to assess, which the linking year neither ranks nor counts.
         unranked: the units without a rank there, with the reason; a province does not rank them either.
         barred: the units that are or may be barred from awards there, with the reason.
+        violations: the kinds of violation on record there, by unit; only of a source whose units take part here.
         history: the awards and classes of that year and those before.
         awards, people: the titles of the awards and people that *history* names.
     """
@@ -74,6 +84,7 @@ class Extract:
     barred: Mapping[str, LinkedValue] = field(factory=dict)
     awards: Mapping[str, Text] = field(factory=dict)
     people: Mapping[str, Text] = field(factory=dict)
+    violations: Mapping[str, tuple[str, ...]] = field(factory=dict)
 
     @property
     def label(self) -> Text:

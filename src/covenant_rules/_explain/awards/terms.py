@@ -148,6 +148,9 @@ class PolicyTerms:
     def _names(self, names: Iterable[str], conjunction: str = "or") -> Fragment:
         return series([Quoted(name, self.policy.title(name)) for name in names], conjunction)
 
+    def _groups(self, names: Iterable[str], conjunction: str = "or") -> Fragment:
+        return series([Quoted(name, self.policy.group_title(name)) for name in names], conjunction)
+
     def _class(self, rule: ClassRule) -> Iterator[str]:
         """Yield "The class “Good” is given to a unit that …", its quota, and what becomes of those who miss it."""
         other_conditions = rule.asks
@@ -296,7 +299,8 @@ class PolicyTerms:
         if self.entrant_noun == "person" and base.kind in ("units", "ranked", "class"):
             terms = evolve(self, entrant_noun="unit")
         # The sentence may name a fixed number, or the classes, awards or groups that are counted.
-        return terms._say(f"of_{base.kind}", share, base.number or self._names(base.names))  # noqa: SLF001
+        names = self._groups(base.names) if base.kind == "group" else self._names(base.names)
+        return terms._say(f"of_{base.kind}", share, base.number or names)  # noqa: SLF001
 
     def _division(self, quota: Quota) -> Iterator[str]:
         """Yield who has a quota of their own, such as "The limit applies to each group separately"."""
@@ -310,4 +314,4 @@ class PolicyTerms:
             yield self.sentence(f"within_{quota.within}")
         if quota.except_groups:
             key = key_for_count("except_groups", len(quota.except_groups))
-            yield self.sentence(key, self._names(quota.except_groups, "and"))
+            yield self.sentence(key, self._groups(quota.except_groups, "and"))

@@ -40,6 +40,7 @@ from covenant_rules._engine.formula.table import Band
 from covenant_rules._engine.model.conditions import AllOf, Marked, Measured, walk_condition
 from covenant_rules._engine.model.links import Link
 from covenant_rules._engine.model.policy import AwardRule, ClassRule, Order
+from covenant_rules._engine.scoring.standing import Standings
 from covenant_rules._explain.account.line_workings import vetoes_text
 from covenant_rules._explain.awards.clauses import condition_clause, failure_clause
 from covenant_rules._explain.awards.titled import TitledWording, veto_line_titles
@@ -354,7 +355,9 @@ class Grounds:
         year = actual.policy.year
         of_others = tuple(entry for entry in year.violations or () if entry.unit != verdict.who)
         cleared_policy = evolve(actual.policy, year=evolve(year, violations=of_others))
-        supposed = apply_policy(actual.standings, cleared_policy)
+        supposed = apply_policy(
+            _without_linked_violations(actual.standings, verdict.who), cleared_policy
+        )
         supposed_blockers = verdict_on(supposed, verdict.sort, verdict.name, verdict.who).blockers
         if _states(supposed, verdict.name) != _states(actual, verdict.name):
             return []  # the violation changes who wins
@@ -691,6 +694,12 @@ def is_vetoed(verdict: Verdict) -> bool:
     return _blocker(verdict, _VETOES) is not None
 
 
+def is_crowded_out(verdict: Verdict) -> bool:
+    """Say whether a unit or person is refused because others come first in the quota's order."""
+    keys = ("awards.full", "awards.full_people", "awards.out_of_reach")
+    return _blocker(verdict, keys) is not None
+
+
 def places_filled(verdict: Verdict) -> int:
     """Return the number of places that others took before a candidate; 0 if the quota did not refuse it so."""
     full = _blocker(verdict, ("awards.full", "awards.out_of_reach"))
@@ -752,6 +761,15 @@ def _key_of(reason: Reason) -> str:
 
 def _states(conclusions: Conclusions, name: str) -> list[State]:
     return [verdict.state for verdict in conclusions.verdicts if verdict.name == name]
+
+
+def _without_linked_violations(standings: Standings, unit: str) -> Standings:
+    """Return *standings* as if the bloc of *unit* had recorded no violation of it."""
+    links = standings.bloc.links
+    of_others = tuple(entry for entry in links.violations if entry.unit != unit)
+    if of_others == links.violations:
+        return standings
+    return evolve(standings, bloc=evolve(standings.bloc, links=evolve(links, violations=of_others)))
 
 
 def _names_violation(reason: Reason) -> bool:

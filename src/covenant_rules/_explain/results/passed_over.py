@@ -31,10 +31,11 @@ from covenant_rules._engine.model.conditions import (
     Not,
     walk_condition,
 )
-from covenant_rules._engine.model.policy import AwardRule, Order, Policy
+from covenant_rules._engine.model.policy import AwardRule, Order, Policy, ballots_tested
 from covenant_rules._explain.awards.clauses import ordinal
 from covenant_rules._explain.results.grounds import (
     Grounds,
+    is_crowded_out,
     is_departure,
     is_vetoed,
     lost_place,
@@ -44,9 +45,10 @@ from covenant_rules._explain.results.tables import MAX_ACCOUNTS
 
 
 class _Kind(Enum):
-    """What stopped somebody: an event such as a withdrawal or a lost tie, or a requirement."""
+    """What stopped somebody: an event such as a withdrawal, a requirement, or a quota that ignores votes."""
 
     EVENT = auto()
+    ORDER_DESPITE_VOTES = auto()
     REQUIREMENT = auto()
 
 
@@ -143,6 +145,8 @@ class PassedOver:
             else:
                 kind = _Kind.EVENT
                 blockers = [event]
+            if is_crowded_out(verdict) and verdict.who in self._first_in_votes[verdict.name]:
+                kind = _Kind.ORDER_DESPITE_VOTES
             clauses = []
             for blocker in blockers:
                 shared = grounds.shared_cause(verdict, blocker) if is_shared else None
@@ -160,9 +164,12 @@ class PassedOver:
         plural = "_several" if len(entrants) > 1 else ""
         if cause.kind is _Kind.EVENT:  # "B does not get “Flag”: withdrew (…)"
             return word(f"minutes.passed_over{plural}").filled(names, titles, cause.text)
+        if cause.kind is _Kind.ORDER_DESPITE_VOTES:  # "B has the most votes but is not proposed …"
+            return word(f"minutes.most_votes{plural}").filled(names, titles, cause.text)
         if cause.is_office:  # "B passed the ballot but is not elected as “Head”, because …"
             return word(f"minutes.not_elected{plural}").filled(names, titles, cause.text)
-        rank = grounds.conclusions.standings[entrants[0]].rank
+        is_person = self._rules[awards[0]].to_people
+        rank = None if is_person else grounds.conclusions.standings[entrants[0]].rank
         if rank is None or len(entrants) > 1:  # no single rank can be named
             return word(f"minutes.not_proposed{plural}").filled(names, titles, cause.text)
         place = grounds.titled(ordinal(rank))
@@ -245,10 +252,13 @@ class PassedOver:
     def _is_shown_by_ranking(self, verdict: Verdict) -> bool:
         """Say whether the printed ranking explains a refusal by itself: higher ranks took all places of the award.
 
-        It cannot for people, who are not ranked, nor for a unit that passed the ballot by which the places are given.
+        It cannot for people, who are not ranked, nor for a unit that passed the ballot by which the places are given,
+        nor for one that got more votes than a winner.
         """
         rule = self._rules[verdict.name]
         if rule.to_people or verdict.who in self._with_the_votes(rule):
+            return False
+        if verdict.who in self._first_in_votes[rule.id]:
             return False
         places = places_filled(verdict) or self._stated_places(rule, verdict.who)
         return self.grounds.winners.take_all_places_above(rule, verdict.who, places)
@@ -301,9 +311,9 @@ class PassedOver:
     def _contenders(self) -> Mapping[str, set[str]]:
         """For each award, the units that have the votes or the rank for it, or rank as high as a winner.
 
-        For an office only the votes count, and an award to people has no contenders.
+        For an office only the votes count. Of people, only those with the most votes are contenders.
         """
-        contenders: dict[str, set[str]] = {award: set() for award in self._rules}
+        contenders = {award: set(first) for award, first in self._first_in_votes.items()}
         for rule in self._rules.values():
             if rule.to_people:
                 continue
@@ -344,6 +354,32 @@ class PassedOver:
         if rule.quota is None or rule.quota.order is not Order.VOTES:
             return ()
         return self.grounds.evaluator.truth(Marked("passed", (rule.quota.ballot or "",))).sure
+
+    @cached_property
+    def _first_in_votes(self) -> Mapping[str, set[str]]:
+        """For each award that asks to pass a ballot, those with the most votes, if a winner has fewer."""
+        conclusions = self.grounds.conclusions
+        winners = defaultdict[str, list[str]](list)
+        for award in conclusions.awards:
+            winners[award.name].append(award.unit)
+        first: dict[str, set[str]] = {award: set() for award in self._rules}
+        for rule in self._rules.values():
+            if rule.quota is not None and rule.quota.order is Order.VOTES:
+                continue  # whoever passed is a contender anyway
+            for votes in self._votes_for(rule):
+                most = max(votes.values(), default=0)
+                if any(votes.get(winner, 0) < most for winner in winners[rule.id]):
+                    first[rule.id].update(who for who in votes if votes[who] == most)
+        return first
+
+    def _votes_for(self, rule: AwardRule) -> Iterator[Mapping[str, int]]:
+        """Yield the votes of an award's candidates in each counted ballot that it asks them to pass."""
+        policy = self.grounds.conclusions.policy
+        people = {person.person for person in policy.year.people}
+        for ballot, to in dict.fromkeys(ballots_tested(policy, AllOf(rule.when), rule.to)):
+            if to is rule.to and ballot in policy.year.ballots:
+                votes = policy.year.ballots[ballot].votes or {}
+                yield {who: votes[who] for who in votes if (who in people) == rule.to_people}
 
     def _with_the_rank(self, rule: AwardRule) -> Iterator[str]:
         """Yield the units whose rank lets them expect an award."""

@@ -39,6 +39,7 @@ from covenant_rules._load.links.structuring import (
 )
 from covenant_rules._load.links.succession import renamed_units, report_succession, successions
 from covenant_rules._load.links.vetoes import Vetoes
+from covenant_rules._load.links.violations import linked_violations
 
 UNKNOWN_UNIT = "E510"
 NO_UNITS = "E466"
@@ -137,7 +138,7 @@ def _open_sources(
 
 
 def link_awards(bloc: Bloc, written: shapes.Links, problems: Problems) -> Bloc:
-    """Return *bloc* with the vetoes and the earlier awards of its sources; its own awards must be read first."""
+    """Return *bloc* with its sources' vetoes, violations and earlier awards; its own awards must be read first."""
     extracts = bloc.links.extracts
     # `match` may call units by their titles, so find again which units here are which in each source.
     with_ids = with_ids_in_match_keys(with_ids_in_match_values(written, extracts), bloc, extracts)
@@ -148,6 +149,7 @@ def link_awards(bloc: Bloc, written: shapes.Links, problems: Problems) -> Bloc:
     vetoing_sources = tuple(source for source in extracts if vetoes.count_from(source))
     barred_units = FrozenDict(vetoes.barred_here())
     links = evolve(bloc.links, barred=barred_units, shape=with_ids, vetoing=vetoing_sources)
+    links = evolve(links, violations=tuple(linked_violations(to_other_years, extracts, by_source)))
     if links.earlier is not None:  # some source is listed under `earlier`
         links = evolve(links, earlier=History(bloc, to_other_years, by_source, problems).awards())
     check_groups(bloc, problems)

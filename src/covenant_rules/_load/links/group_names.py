@@ -11,7 +11,7 @@ from covenant_rules._engine.model.links import Take
 
 
 def group_names(bloc: Bloc) -> dict[str, Text]:
-    """Return a name, after the award, for each group that is simply the winners of an award in a source.
+    """Return the title of each group that has one, or else a name for the plain winners of an award in a source.
 
     Groups that would get the same name get none, since readers could not tell them apart.
     """
@@ -32,4 +32,5 @@ def group_names(bloc: Bloc) -> dict[str, Text]:
             award_title = extract.columns[column_key(link)].title
             names[group] = word("terms.winners_of").filled(award_title)
     uses = Counter(names.values())
-    return {group: name for group, name in names.items() if uses[name] == 1}
+    titles = {group.id: Text.same("“{}”").filled(group.title) for group in bloc.awards.groups}
+    return {group: name for group, name in names.items() if uses[name] == 1} | titles

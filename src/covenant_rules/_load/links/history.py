@@ -19,7 +19,7 @@ from covenant_rules._engine.compiled.bloc import Bloc
 from covenant_rules._engine.compiled.links import EarlierAward
 from covenant_rules._engine.model.conditions import Held
 from covenant_rules._engine.model.links import Links
-from covenant_rules._engine.model.policy import Policy, conditions_of
+from covenant_rules._engine.model.policy import Policy, conditions_of, earlier_awards_meant
 from covenant_rules._load.links.extraction import empty_policy
 from covenant_rules._load.links.succession import (
     Pairing,
@@ -58,7 +58,12 @@ class History:
         """
         # The awards whose earlier holders some condition asks for. Only these are worth a warning.
         conditions = conditions_of(self.policy)
-        queried = {condition.award for condition in conditions if isinstance(condition, Held)}
+        queried = {
+            award
+            for condition in conditions
+            if isinstance(condition, Held)
+            for award in earlier_awards_meant(self.policy, condition.award)
+        }
         pairings = self._pair_awards()
         history: list[EarlierAward] = []
         for source, pairing in pairings.items():

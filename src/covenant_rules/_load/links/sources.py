@@ -28,6 +28,7 @@ from covenant_rules._engine.scoring.standing import Standings
 from covenant_rules._engine.scoring.unconfirmed import as_if_confirmed, as_source, require_confirmed
 from covenant_rules._load.links.extraction import extract_results, needs_decisions
 from covenant_rules._load.links.vetoes import barred_units, gives_units_or_places, needs_vetoes
+from covenant_rules._load.links.violations import needs_violations, violations_by_unit
 from covenant_rules._load.links.visited import Recorded, Visited
 
 NOT_GIVEN = "E451"
@@ -127,14 +128,16 @@ class SourceFinder:
     ) -> tuple[Extract, Standings] | None:
         """Score the source *name* and take its extract; None, with the errors in *problems*, if it cannot be scored.
 
-        *with_vetoes*, the extract also lists the units that the source bars from awards, if that can matter here.
+        *with_vetoes*, the extract also lists the units that the source bars from awards, and their violations, if
+        that can matter here.
         """
         path = ("sources", name)
         source = shape.sources[name]
         takes_vetoes = with_vetoes and needs_vetoes(shape, name)
-        # For its vetoes alone, the awards of a source are read only if they have no errors.
+        takes_violations = with_vetoes and needs_violations(shape, name)
+        # For its vetoes and violations alone, the awards of a source are read only if they have no errors.
         with_awards = needs_decisions(shape, name) or (
-            takes_vetoes and self._has_sound_awards(name, source)
+            (takes_vetoes or takes_violations) and self._has_sound_awards(name, source)
         )
         try:
             standings = self._score(name, source, problems, with_awards=with_awards)
@@ -146,6 +149,8 @@ class SourceFinder:
             return None
 
         extract = extract_results(standings, shape, name, problems)
+        if takes_violations:
+            extract = evolve(extract, violations=violations_by_unit(standings.bloc))
         if takes_vetoes:
             with as_when_recorded(standings):  # a signed record must go on barring the same units
                 extract = evolve(extract, barred=barred_units(standings))

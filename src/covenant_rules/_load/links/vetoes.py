@@ -17,7 +17,7 @@ from covenant_rules._engine.awards.facts import MAYBE, YES, Facts
 from covenant_rules._engine.compiled.bloc import Bloc
 from covenant_rules._engine.compiled.links import LinkedValue
 from covenant_rules._engine.model.conditions import AnyOf, Marked
-from covenant_rules._engine.model.links import Links, Take
+from covenant_rules._engine.model.links import Links, Source, Take
 from covenant_rules._engine.model.policy import ALL
 from covenant_rules._engine.scoring.standing import Standings
 from covenant_rules._load.links.extraction import empty_policy
@@ -82,6 +82,16 @@ def barred_units(standings: Standings) -> dict[str, LinkedValue]:
     return units
 
 
+def same_units(source: Source, succession: Succession) -> Iterator[tuple[str, str]]:
+    """Yield each unit here that is one unit of *source*, with its id there.
+
+    An agency that takes the results of several units, or of `all`, does not answer for the conduct of one of them.
+    """
+    for unit, units_there in succession.counterparts.items():
+        if len(units_there) == 1 and source.match.get(unit) != ALL_UNITS:
+            yield unit, units_there[0]
+
+
 @frozen
 class Vetoes:
     """Decides which vetoes of its sources count in *bloc*."""
@@ -110,12 +120,9 @@ class Vetoes:
     def _bars_in(self, source: str) -> Iterator[tuple[str, LinkedValue]]:
         """Yield each unit here that *source* bars, with whether that is certain and why."""
         barred = self.bloc.links.extracts[source].barred
-        match = self.shape.sources[source].match
-        for unit, units_there in self.successions[source].counterparts.items():
-            # An agency that takes the results of several units, or of `all`, is not barred because one of them is.
-            is_same_unit = len(units_there) == 1 and match.get(unit) != ALL_UNITS
-            if is_same_unit and units_there[0] in barred:
-                yield unit, barred[units_there[0]]
+        for unit, unit_there in same_units(self.shape.sources[source], self.successions[source]):
+            if unit_there in barred:
+                yield unit, barred[unit_there]
 
     def count_from(self, source: str) -> bool:
         """Say whether a unit that *source* bars is barred here too."""

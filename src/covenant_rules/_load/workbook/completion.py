@@ -12,6 +12,7 @@ from typing import Any
 from covenant_rules._common.diagnostics import Diagnostic, SpecError
 from covenant_rules._common.names import NameIndex, distinct_ids
 from covenant_rules._compiler.structuring import IDENTIFIER
+from covenant_rules._engine.model.conditions import split_comparison
 from covenant_rules._load.moved_numbers import check_moved_numbers, refuse_if_moved
 from covenant_rules._load.workbook import slots
 from covenant_rules._load.workbook.amount_decimals import (
@@ -78,6 +79,9 @@ def _id_resolver(ids_by_title: Mapping[str, set[str]]) -> Callable[[str], str]:
     titles = NameIndex(dict.fromkeys(ids_by_title, ()))
 
     def id_for(text: str) -> str:
+        sign, limit = split_comparison(text)
+        if sign and limit[0].isalpha() and text not in ids_by_title:  # `>= Tốt`, a range of classes
+            return f"{sign} {id_for(limit)}"
         # What is written like an id is a key or an id, unless it is exactly a title.
         title = text if IDENTIFIER.fullmatch(text) else titles.find(text)
         return unique_ids.get(title or text, text)

@@ -92,7 +92,7 @@ KINDS: Sequence[RowKind] = (
 
 RESULTS: Mapping[str, str | None] = {
     "classes": None, "awards": "registered", "elections": None, "ballots": "ballots", "vetoes": None,
-    "conditions": None, "reports": "reports", "shares": None, "unclassified": None,
+    "conditions": None, "reports": "reports", "shares": None, "unclassified": None, "groups": None,
 }  # fmt: skip
 """The sections of `awards.yaml`, which are the kinds of rows about awards, and which facts stand in such a row."""
 ELECTION_KEYS: Mapping[str, str] = {"quota.at_most": "seats", "quota.ties": "ties"}

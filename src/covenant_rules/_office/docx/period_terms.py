@@ -57,4 +57,5 @@ def changed_groups(terms: PolicyTerms, names: Mapping[str, str]) -> Iterator[lis
                 titles[group, tuple(members)].append(term.title)
     for (group, members), periods in titles.items():
         listed = "; ".join(names[who] for who in members if who in names) or "—"
-        yield [terms.sentence("group_in_terms", Text.joined(", ", periods), group, listed)]
+        title = policy.group_title(group)
+        yield [terms.sentence("group_in_terms", Text.joined(", ", periods), title, listed)]

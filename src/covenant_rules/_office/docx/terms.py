@@ -94,7 +94,7 @@ def _policy_terms(year: Year, policy: Policy) -> Iterator[Iterable[str]]:
     for group, members in policy.year.groups.items():
         names = [year.names[who] for who in members if who in year.names]
         if names:
-            yield [terms.sentence("group", group, "; ".join(names))]
+            yield [terms.sentence("group", policy.group_title(group), "; ".join(names))]
     yield from changed_groups(terms, year.names)
 
 

@@ -63,6 +63,7 @@ class PolicyWriter:
             "reports": [{"id": "summary", "title": "Báo cáo tổng kết", "due": "2026-12-15"}],
             "vetoes": [self.named("grave", when=[{"violation": "ky-luat"}])],
             "awards": [],
+            "groups": [{"id": OVERLAPPING_GROUP, "title": "Nhóm điểm"}],
             "facts": self.facts,
             **drawing.optional_citation(),
         }
