@@ -397,7 +397,7 @@ class EditSteps(YearEditor):
         """One unit may lack a vote, and so the majority."""
         model = self.model
         if not model.least:
-            self.change("awards", {"name": "Cờ", "passes": ">= 70 %", "before": "khen"})
+            self.change("awards", {"name": "Cờ", "passes": ">= 70 %", "order": "rank", "before": "khen"})
             self.change("awards", {"name": "Bằng khen", "before": "khen"})
             model.least = {FLAG: 0, "bang-khen": 0}
         self.complete(n)

@@ -16,7 +16,7 @@ class Meeting:
         self.head = account("truong", (None, "board", ""))
         self.bloc = self.head.open_year("Khối", covenant=upload("bang.csv", TABLE))
         self.head.change("setup/units", {"names": "Xã A\nXã B\nXã C\nXã D"})
-        self.head.change("setup/awards", {"name": "Cờ", "clean_record": "on", "passes": "> 50 %"})
+        self.head.change("setup/awards", {"name": "Cờ", "clean_record": "on", "passes": "> 50 %", "order": "rank"})
         self.head.change("setup/elections", {"name": "Khối trưởng", **election})
         for unit, points in POINTS.items():
             self.head.fill(unit, {"1": points}, "theo sổ")

@@ -96,7 +96,7 @@ def test_a_new_award_does_not_answer_for_the_office(head):
 
 @pytest.mark.parametrize(("members", "is_warned"), [("3", True), ("9", False)])
 def test_a_unit_that_joins_questions_the_ballots_of_units_only(head, members, is_warned):
-    head.change(FLAG_PAGE, {"passes": "> 50 %", "members": members})
+    head.change(FLAG_PAGE, {"passes": "> 50 %", "order": "rank", "members": members})
     page = head.submit("setup/units", {"names": "Xã D"})
     assert ("khối nay có 4 đơn vị" in page.text) is is_warned
     head.submit(page)

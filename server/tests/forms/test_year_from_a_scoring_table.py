@@ -141,7 +141,7 @@ def test_open_rows_stay_until_they_are_settled(secretary):
 
 
 def test_awards_go_down_the_ranks(secretary):
-    secretary.submit("setup/awards", {"name": "Cờ", "passes": ">= 2/3", "clean_record": "on"})
+    secretary.submit("setup/awards", {"name": "Cờ", "passes": ">= 2/3", "order": "rank", "clean_record": "on"})
     secretary.submit("setup/awards", {"name": "Bằng khen", "places": "2", "least": "80,5"})
     for unit, points in (("phuong-3", "40"), ("xa-tan-thanh", "26"), ("xa-tan-thanh-2", "25")):
         hand_in_table(secretary, unit, SCORES | {"1.1": points})

@@ -30,7 +30,9 @@ def busy_bloc():
     """Return a year with targets, figures, people, violations and votes. Each value that was saved is unique."""
     head, bloc = open_bloc()
     head.change("setup/criteria/1", FOREST)
-    head.change("setup/awards", {"name": "Cờ", "clean_record": "on", "passes": "> 50 %", "members": "999"})
+    head.change(
+        "setup/awards", {"name": "Cờ", "clean_record": "on", "passes": "> 50 %", "order": "rank", "members": "999"}
+    )
     head.change("setup/awards/people", {"name": "Giấy khen"})
     targets = bloc.year.rounds.get(kind="targets")
     (field,) = (name for name in head.at(targets).get("units/xa-a").form("seen")[1] if name.startswith("value:"))

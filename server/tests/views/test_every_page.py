@@ -34,7 +34,7 @@ def first_year():
     head.change("setup/units", {"names": "Xã An\nXã Bình\nXã Mới"})
     head.change("setup/criteria/1", FOREST)
     head.change("setup/classes", {"name-0": "Loại tốt", "least-0": "30", "name-1": "Loại kém"})
-    head.change("setup/awards", {"name": "Cờ thi đua", "class": "loai-loai-tot", "passes": "> 50 %"})
+    head.change("setup/awards", {"name": "Cờ thi đua", "class": "loai-loai-tot", "passes": "> 50 %", "order": "rank"})
     head.change("setup/elections", {"name": "Cụm trưởng"})
     for unit in ("xa-an", "xa-binh"):
         head.fill(unit, {"2": "35"}, "theo sổ")

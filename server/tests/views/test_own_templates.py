@@ -87,7 +87,7 @@ def test_the_rules_of_operation_have_own_articles_and_the_terms_in_force(databas
     head = account("truong", (None, "board", ""))
     head.open_year("Khối thi đua số 1", covenant=upload("bang.csv", TABLE))
     head.change("setup/units", {"names": "Xã A\nXã B\nXã C"})
-    head.change("setup/awards", {"name": "Cờ thi đua", "passes": "> 50 %"})
+    head.change("setup/awards", {"name": "Cờ thi đua", "passes": "> 50 %", "order": "rank"})
     head.change("setup/elections", {"name": "Khối trưởng"})
     add_row(head, "earlier", unit="xa-a", award="khoi-truong", year="2025")
     head.submit("setup/settings", OFFICE)

@@ -59,7 +59,7 @@ class AwardForm(DraftForm):
         self.award: dict[str, Any] = {"id": "", "title": "", "when": [ANY_RANK]}
         self.conditions = AwardConditions(rules, self.award)
         self.add_section(_("Điều kiện"), self.conditions.fields)
-        self.add_section(_("Bình xét"), _new_ballot_fields(self.draft))
+        self.add_section(_("Bình xét"), _new_ballot_fields(self.draft, "rank"))
 
     def edit(self) -> Draft:
         """Add the award and its ballot."""
@@ -147,7 +147,7 @@ class EditAwardForm(DraftForm):
         must_pass = list(values_under("passed", self.award))
         ordering_ballot = self.award["quota"].get("ballot")
         if not (must_pass or ordering_ballot):
-            fields = _new_ballot_fields(self.draft)
+            fields = _new_ballot_fields(self.draft, self._order_without_votes())
             fields["members"].required = bool(self.data.get("passes"))  # only if a ballot is chosen
             self.add_section(_("Bình xét"), fields)
         for position, ballot in enumerate(self.policy.get("ballots") or []):
@@ -157,6 +157,13 @@ class EditAwardForm(DraftForm):
             self.entries[entry] = ballot
             self._add_ballot_section(entry, ballot, orders_candidates=ballot["id"] == ordering_ballot)
 
+    def _order_without_votes(self) -> str:
+        """Return what orders the candidates where votes do not. People have no rank, so they go as listed."""
+        stored: str = self.award["quota"].get("order", "votes")
+        if stored != "votes":
+            return stored
+        return "listed" if self.conditions.to_people else "rank"
+
     def _add_ballot_section(self, prefix: str, ballot: dict[str, Any], *, orders_candidates: bool) -> None:
         """Ask how many may vote and what share of votes passes, and offer to remove a ballot that can be spared."""
         fields = {f"{prefix}:members": _members_field(ballot["members"])}
@@ -164,33 +171,45 @@ class EditAwardForm(DraftForm):
         if ballot["denominator"] == "members":
             fields[f"{prefix}:passes"] = keeping_choice(_("Số phiếu cần đạt"), SHARES, ballot["passes"])
         is_condition = {"passed": ballot["id"]} in conditions_of(self.award)
-        if is_condition and not orders_candidates:  # nothing else in the award needs it
+        quota = self.award["quota"]
+        is_only_ballot = _ballots_of(self.award) == {ballot["id"]}
+        if is_condition and is_only_ballot:
+            fields["order"] = _order_field(self._order_without_votes(), quota.get("order", ""))
+        if is_condition and (is_only_ballot or not orders_candidates):  # nothing else in the award needs it
             fields[f"{prefix}:remove"] = forms.BooleanField(label=_("Không bỏ phiếu"), required=False)
         self.add_section(spoken(ballot["title"]), fields)
 
     def edit(self) -> Draft:
         """Write the changed fields into the award and its ballots."""
         typed = self.cleaned_data
+        removed = []
         for field in self.changed_data:
             entry, _colon, key = field.partition(":")
             if key == "remove":
-                self._remove_ballot(self.entries[entry])
+                removed.append(self.entries[entry])
             elif key:  # fields without a colon are handled below
                 self.entries[entry][key] = typed[field]
         if "name" in self.changed_data:
             rename_decision(self.policy, self.award, typed["name"])
-        if typed.get("places"):  # an award without a limit gets one; people have no rank, so they go as listed
-            order = "listed" if self.conditions.to_people else "rank"
+        if typed.get("places"):  # an award without a limit gets one
+            order = self._order_without_votes()
             self.award["quota"] = {"at_most": typed["places"], "order": order, "ties": "undecided", "unused": "lost"}
         self.conditions.write(typed, self.policy)
+        for ballot in removed:
+            self._remove_ballot(ballot)
+        must_pass = list(values_under("passed", self.award))
         if typed.get("passes"):  # an award without a ballot gets one
             _add_ballot(self.policy, self.award, typed)
+        elif must_pass and "order" in typed:
+            _set_order(self.award["quota"], typed["order"], must_pass[0])
         return self.with_policy(self.policy)
 
     def _remove_ballot(self, ballot: dict[str, Any]) -> None:
         """Free the award from a ballot, and remove the ballot with its votes unless something else needs it."""
         policy = self.policy
         replace_condition(self.award, {"passed": ballot["id"]}, None)
+        if self.award["quota"].get("ballot") == ballot["id"]:
+            _set_order(self.award["quota"], self._order_without_votes(), ballot["id"])
         if ballot["id"] not in (*values_under("passed", policy), *values_under("ballot", policy)):
             put(policy, "ballots", [other for other in policy["ballots"] if other is not ballot])
             policy.get("facts", {}).get("ballots", {}).pop(ballot["id"], None)
@@ -281,12 +300,36 @@ def _drop_facts(facts: dict[str, Any], decision: str, ballots: set[str]) -> None
         facts.get("ballots", {}).pop(ballot, None)
 
 
-def _new_ballot_fields(draft: Draft) -> dict[str, forms.Field]:
-    """Return the fields for the share of votes that passes, empty for no ballot, and for the number of voters."""
+def _new_ballot_fields(draft: Draft, order_without_votes: str) -> dict[str, forms.Field]:
+    """Return the fields for the share of votes that passes, empty for no ballot, the voters, and who comes first."""
     return {
         "passes": keeping_choice(_("Số phiếu kín cần đạt"), {"": _("Không bỏ phiếu"), **SHARES}, ""),
         "members": _members_field(len(draft.rules.bloc.registrations)),
+        "order": _order_field(order_without_votes, ""),
     }
+
+
+def _order_field(without_votes: str, stored: str) -> forms.Field:
+    """Return the question whether votes only qualify, or also order the candidates. Both are in use."""
+    others = {"rank": _("Ai xếp hạng cao hơn"), "points": _("Ai có điểm cao hơn"), "listed": _("Theo thứ tự đề nghị")}
+    choices = {"": "", without_votes: others[without_votes], "votes": _("Ai được nhiều phiếu hơn")}
+    return forms.ChoiceField(
+        label=_("Trong số đã đủ phiếu, xét ai trước?"),
+        choices=choices,
+        initial=stored,
+        required=False,
+        help_text=_("Cần trả lời khi có bỏ phiếu và số lượng có hạn."),
+    )
+
+
+def _set_order(quota: dict[str, Any], order: str, ballot: str) -> None:
+    """Write who comes first among those who pass *ballot*. Without a limit they all get the award."""
+    if quota.get("at_most") == "none":
+        return
+    if not order:
+        raise forms.ValidationError({"order": _("Số lượng có hạn, nên hãy chọn xét ai trước.")})
+    quota["order"] = order
+    put(quota, "ballot", ballot if order == "votes" else None)
 
 
 def _add_ballot(policy: dict[str, Any], award: dict[str, Any], typed: dict[str, Any]) -> None:
@@ -303,6 +346,7 @@ def _add_ballot(policy: dict[str, Any], award: dict[str, Any], typed: dict[str, 
     }
     policy["ballots"] = [*(policy.get("ballots") or []), ballot]
     replace_condition(award, None, {"passed": ballot["id"]})
+    _set_order(award["quota"], typed["order"], ballot["id"])
 
 
 def _members_field(members: object) -> forms.Field:

@@ -19,6 +19,7 @@ from django.utils.translation import gettext_lazy as _
 
 from covenant_rules_server.forms.drafts import new_id
 from covenant_rules_server.forms.fields import AMOUNT, COUNT, DayField, ValueField, choices_of
+from covenant_rules_server.state.ballots import ballot_candidates
 from covenant_rules_server.state.differences import describe, titles_of
 from covenant_rules_server.state.facts import (
     HEADS_BY_CLASS,
@@ -73,14 +74,15 @@ class BallotsForm(forms.Form):
         self.policy = rules.policy()
         self.counts = rules.facts().get("ballots") or {}
         self.candidates = candidates(rules)
+        self.offered = {ballot.id: ballot_candidates(rules, ballot.id) for ballot in self.ballots}
         self.stated = rules.bloc.awards.year.ballots if rules.bloc.awards else {}
         for ballot in self.ballots:
             count = self.counts.get(ballot.id) or {}
             for name, label in TOTALS.items():
                 if name != "written" or ballot.written:  # only some ballots allow votes sent in writing
                     self._add(f"@{name}", ballot, label, count.get(name))
-            for candidate, title in self.candidates.items():
-                self._add(candidate, ballot, spoken(title), (count.get("votes") or {}).get(candidate))
+            for candidate, title in self.offered[ballot.id].items():
+                self._add(candidate, ballot, title, (count.get("votes") or {}).get(candidate))
 
     def groups(self) -> Iterator[BallotFields]:
         """Yield the fields of each ballot, sorted into the parts of its page: turnout, votes, and a note.
@@ -95,7 +97,7 @@ class BallotsForm(forms.Form):
                 ballot,
                 passed=[self.candidates[candidate] for candidate in stated],
                 turnout=[field for field in totals if field is not note],
-                votes=[self[f"{candidate}:{ballot.id}"] for candidate in self.candidates],
+                votes=[self[f"{candidate}:{ballot.id}"] for candidate in self.offered[ballot.id]],
                 note=note,
             )
 
@@ -126,7 +128,7 @@ class BallotsForm(forms.Form):
         """Return the *stored* count of one ballot with what was *typed*, such as `{"@present": "9", "xa-a": "7"}`."""
         count = stored | {name: typed[f"@{name}"] for name in TOTALS if f"@{name}" in typed}
         count = {name: value for name, value in count.items() if value and name != "votes"}
-        votes = {candidate: typed[candidate] for candidate in self.candidates if typed[candidate]}
+        votes = {candidate: typed[candidate] for candidate in self.candidates if typed.get(candidate)}
         # Counted votes replace a stated outcome. With a turnout but neither of them, nobody got a vote.
         if votes or ("present" in count and "stated" not in count):
             count.pop("stated", None)

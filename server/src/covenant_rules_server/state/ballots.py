@@ -1,4 +1,4 @@
-"""Ballots whose size no longer fits the bloc after an edit."""
+"""Ballots: whom they can choose, and whether their size still fits the bloc after an edit."""
 
 from __future__ import annotations
 
@@ -7,8 +7,30 @@ from collections.abc import Iterator
 import covenant_rules as cr
 
 from covenant_rules_server.state.rules import Rules
+from covenant_rules_server.wording import spoken
 
 OUTDATED_BALLOT = "W687"
+
+
+def ballot_candidates(rules: Rules, ballot: str) -> dict[str, str]:
+    """Return the names of those whom a ballot can choose, a person's with the unit, by id.
+
+    Anybody else who has stored votes is listed too, so that these can be corrected.
+    """
+    policy = rules.bloc.awards
+    if policy is None:
+        return {}
+    units = {registration.unit: spoken(registration.title) for registration in rules.bloc.registrations}
+    people = {person.person: f"{spoken(person.title)} ({units[person.unit]})" for person in policy.year.people}
+    count = policy.year.ballots.get(ballot)
+    with_votes = count.votes if count and count.votes else {}
+    chosen = policy.chosen_by(ballot)
+    return {
+        who: name
+        for sort, names in (("units", units), ("people", people))
+        for who, name in names.items()
+        if sort in chosen or who in with_votes
+    }
 
 
 def outdated_ballots(old: Rules, new: Rules) -> Iterator[cr.Diagnostic]:

@@ -14,6 +14,7 @@ from covenant_rules_server.advice import explain
 from covenant_rules_server.forms.facts import BallotsForm, FactForm
 from covenant_rules_server.services.facts import record_facts
 from covenant_rules_server.state.facts import TABLES, idle_sections
+from covenant_rules_server.state.lost_votes import lost_votes
 from covenant_rules_server.state.overlaps import BALLOTS
 from covenant_rules_server.state.preconditions import lacks_head
 from covenant_rules_server.state.refusals import refused_decisions
@@ -47,6 +48,7 @@ def votes(request: Request) -> HttpResponse:
         "votes.html",
         {
             "form": form,
+            "lost_votes": list(lost_votes(snapshot)),
             "version": snapshot.version,
             "failures": explain(_refusals(snapshot), names=rules.names).splitlines(),
         },
