@@ -2,12 +2,13 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterable, Iterator, Mapping
+from collections.abc import Callable, Iterable, Iterator, Mapping
 from contextlib import suppress
 from datetime import date
 from fractions import Fraction
+from functools import wraps
 from numbers import Real
-from typing import Any, Literal
+from typing import Any, Literal, ParamSpec
 
 from attrs import asdict, evolve
 
@@ -38,7 +39,29 @@ from covenant_rules._engine.model.terms import (
 )
 from covenant_rules._engine.rules.registry import Registry, registry_for
 
+Arguments = ParamSpec("Arguments")
 
+
+def _explaining_unknown_keywords(
+    build: Callable[Arguments, model.Covenant],
+) -> Callable[Arguments, model.Covenant]:
+    """Let *build* say where a keyword belongs that it does not take. A type checker still sees those that it does."""
+
+    @wraps(build)
+    def checked(*args: Arguments.args, **keywords: Arguments.kwargs) -> model.Covenant:
+        terms = build.__kwdefaults__ or {}
+        if unknown := keywords.keys() - terms.keys() - {"title", "criteria"}:
+            raise TypeError(
+                f"`covenant_of` has no keyword `{min(unknown)}`; after title and criteria it takes "
+                f"{', '.join(terms)}. A bonus or a penalty is one of a criterion's `lines`, and `limits` caps them. "
+                "Awards, registrations and reports go to `load`, as in `load(covenant, awards=…)`"
+            )
+        return build(*args, **keywords)
+
+    return checked
+
+
+@_explaining_unknown_keywords
 def covenant_of(  # noqa: PLR0913  (the terms of a covenant)
     title: str | Text,
     criteria: Iterable[model.Criterion] | Iterable[model.Content],
