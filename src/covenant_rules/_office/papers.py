@@ -2,7 +2,8 @@
 
 The papers are the covenant (`giao-uoc`), the mid-year and the final report (`bao-cao-so-ket`, `bao-cao-tong-ket`),
 the minutes (`bien-ban`), the proposal (`to-trinh`), the ranking (`xep-hang`), the summary of several blocs
-(`tong-hop`), and forms 01 and 02 of civil servants (`mau-01`, `mau-02`). A *writer* makes one when it is called.
+(`tong-hop`), and each rated person's account (`giai-trinh`) or forms of Decree 335 (`mau-01`, `mau-02`).
+A *writer* makes one when it is called.
 
 A `Year` holds standings with all that their papers need. A *province* is a year that takes its units from other
 blocs, its *members*. A *movement* is a themed covenant beside the year's own. A *council* stands above several blocs.
@@ -89,7 +90,9 @@ def paper_writers(  # noqa: PLR0913  (those of `papers`, and what the command ad
     ]
     if labels:
         years = [evolve(year, label=label) for year, label in zip(years, labels, strict=True)]
-    years = _with_movements_last([_with_year_before(year, earlier) for year in years])
+    years = _with_movements_last(
+        [_without_absent(_with_year_before(year, earlier)) for year in years]
+    )
     first = years[0]
     notes = [first.say(key, "; ".join(names)) for key, names in (caveats or {}).items() if names]
     blocs = _distinct(bloc for year in years for bloc in _blocs(year))
@@ -126,6 +129,16 @@ def _checked_standings(
     for scored in all_standings:
         require_type(scored, Standings, "standings")
     return all_standings
+
+
+def _without_absent(year: Year) -> Year:
+    """Return a month or quarter without those for whom it does not count, such as a newcomer of a later month."""
+    if not year.is_partial:
+        return year
+    present = tuple(result for result in year.standings if result.card.is_classified)
+    if len(present) in (0, len(year.standings)):
+        return year
+    return evolve(year, standings=evolve(year.standings, results=present), whole=year)
 
 
 def _with_movements_last(years: Sequence[Year]) -> list[Year]:
@@ -213,7 +226,7 @@ def log(warnings: Sequence[Diagnostic]) -> None:
 
 def unit_paper(year: Year, unit: str) -> bytes:
     """Return what one unit signs: form 02 for a civil servant's whole year, else its account."""
-    write = write_form_02 if year.body is Body.STAFF and not year.is_partial else write_account
+    write = write_form_02 if year.has_decree_forms and not year.is_partial else write_account
     return write(year, unit)
 
 
@@ -322,14 +335,17 @@ def _year_writers(year: Year, blocs: Sequence[Year]) -> Writers:
         for name, write in _bloc_writers(bloc):
             writers[f"{name}{suffix}.docx"] = partial(write, bloc)
     writers["xep-hang.xlsx"] = partial(
-        standings_workbook, year.standings, year.language, year.office
+        standings_workbook, (year.whole or year).standings, year.language, year.office
     )
     if year.body is Body.STAFF:
         people = [registration.unit for registration in year.registrations]
         for unit, stem in file_stems(people).items():
-            writers[f"mau-01-{stem}.docx"] = partial(write_form_01, year, unit)
-            if not year.is_interim:  # form 02 rates the whole year
+            if year.has_decree_forms:
+                writers[f"mau-01-{stem}.docx"] = partial(write_form_01, year, unit)
+            if year.has_decree_forms and not year.is_interim:  # form 02 rates the whole year
                 writers[f"mau-02-{stem}.docx"] = partial(write_form_02, year, unit)
+            else:
+                writers[f"giai-trinh-{stem}.docx"] = partial(write_account, year, unit)
     return writers
 
 
@@ -338,9 +354,9 @@ def _bloc_writers(year: Year) -> Iterator[tuple[str, Callable[[Year], bytes]]]:
     bloc = year.standings.bloc
     # The units of a province signed the covenants of their blocs, and its report is the summary.
     is_province = bool(bloc.links.member_blocs) and not year.is_movement
+    if not (is_province or year.has_decree_forms or year.is_partial):
+        yield "giao-uoc", write_covenant
     if year.body is not Body.STAFF and not is_province:
-        if not year.is_partial:  # all periods are scored
-            yield "giao-uoc", write_covenant
         for stage in bloc.stages:  # a year that has ended still gets its mid-year report
             if is_half_year(stage) and not year.is_interim and not refusals_at(bloc, stage):
                 yield "bao-cao-so-ket", partial(_write_earlier_report, stage)

@@ -6,6 +6,7 @@ from pathlib import Path
 
 import docx
 import pytest
+from attrs import evolve
 from tests.docs.pages import DOCS, blocks
 from tests.support.quarters import (
     LATE,
@@ -293,8 +294,21 @@ def test_a_quarters_minutes_bear_its_name_and_call_people_people():
     assert "tổng kết" not in minutes
 
 
+def test_staff_under_an_own_table_get_their_accounts_and_no_form_of_the_decree():
+    bloc = year(lan=[95, 40, LEAVE, 75], minh=[80, 80, 80, 80])
+
+    of_year = cr.papers(cr.score(bloc), office={"kind": "staff"})
+    of_quarter = cr.papers(cr.score(bloc, period="q3"), office={"kind": "staff"})
+
+    assert {"giao-uoc.docx", "giai-trinh-lan.docx", "giai-trinh-minh.docx"} <= of_year.keys()
+    assert not [name for name in of_year if name.startswith("mau-")]
+    assert "giai-trinh-lan.docx" not in of_quarter  # Lan was on leave
+    assert "lan" not in words_of(of_quarter["bien-ban.docx"]).casefold().split()
+
+
 def test_the_years_form_of_a_civil_servant_gives_each_quarters_class():
-    standings = cr.score(year(lan=[95, 40, LEAVE, 75]))
+    bloc = year(lan=[95, 40, LEAVE, 75])
+    standings = cr.score(evolve(bloc, covenant=evolve(bloc.covenant, source="Nghị định 335/2025")))
 
     form = words_of(cr.papers(standings, office={"kind": "staff"}, language="en")["mau-02-lan.docx"])
 

@@ -70,9 +70,9 @@ def total_text(card: Scorecard, rounding: Rounding, language: Language) -> str:
 
 
 def period_for_stage(standings: Standings, language: Language) -> str:
-    """Return the title of a period with classes, which its headings give in place of the stage "final"; else ""."""
+    """Return the title of the period that is scored, which its headings give in place of the stage "final"; else ""."""
     term = scored_term(standings.covenant)
-    is_decided = standings.bloc.awards is not None and stage_key(standings.stage) == FINAL
+    is_decided = stage_key(standings.stage) == FINAL
     return term.title.in_(language) if term is not None and is_decided else ""
 
 

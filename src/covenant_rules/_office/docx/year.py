@@ -43,7 +43,12 @@ from covenant_rules._office.narrative.half_year import (
     printed_receivers,
     unreported,
 )
-from covenant_rules._office.narrative.letterhead import body_of, letterhead, text_or
+from covenant_rules._office.narrative.letterhead import (
+    body_of,
+    cites_the_decree,
+    letterhead,
+    text_or,
+)
 from covenant_rules._office.narrative.officers import officers_text
 
 MIN_REPEATS = 3  # cells with the same remark, for a general term to be shorter
@@ -112,6 +117,12 @@ class Year:
     def body(self) -> Body:
         """The kind of body that meets: a bloc, a cluster, a council, or an agency that rates its staff."""
         return body_of(self.office, self.standings.covenant, self.bloc)
+
+    @property
+    def has_decree_forms(self) -> bool:
+        """Whether people get the forms of Decree 335, which would misname the parts of an office's own table."""
+        covenant = self.standings.covenant
+        return self.body is Body.STAFF and (cites_the_decree(covenant) or bool(covenant.tasks))
 
     @property
     def bloc_name(self) -> str:

@@ -22,13 +22,18 @@ def body_of(office: Office, covenant: Covenant, bloc: str = "") -> Body:
     """
     if office.kind is not None:
         return office.kind
-    if covenant.periods and "335/2025" in f"{covenant.source} {covenant.title.vi}":
+    if covenant.periods and cites_the_decree(covenant):
         return Body.STAFF  # Decree 335/2025 rates civil servants month by month
     named = _BODY.search(f"{bloc}, {text_or(office.name, '', 'vi')}, {covenant.title.vi}")
     if named:
         return _BODIES[named[0].lower()]
     # "Giao ước" is a covenant, which blocs sign.
     return Body.BLOC if "giao ước" in covenant.title.vi.lower() else Body.COUNCIL
+
+
+def cites_the_decree(covenant: Covenant) -> bool:
+    """Say whether the source or the title of a covenant names Decree 335/2025."""
+    return "335/2025" in f"{covenant.source} {covenant.title.vi}"
 
 
 def text_or(text: Text | None, blank: str, language: Language) -> str:
