@@ -1,6 +1,7 @@
 """A request is admitted up to the limit and refused above it, however it names its units."""
 
 import json
+from datetime import date
 
 import covenant_rules as cr
 import pytest
@@ -46,6 +47,21 @@ def assert_counts_as(scores, route, body):
 )
 def test_every_way_of_sending_units_counts(parts, scores):
     assert_counts_as(scores, "/api/v1/score", {"covenant_object": COVENANT, **parts})
+
+
+def test_periods_count_twice_where_they_have_classes_or_tables_of_their_own():
+    quarters = model.periods_of(2026, "quarter")
+    dated = [
+        cr.Criterion("old", "Old", 10, rule="core.percentage", valid=model.Dates(last=date(2026, 6, 30))),
+        cr.Criterion("new", "New", 10, rule="core.percentage", valid=model.Dates(first=date(2026, 7, 1))),
+    ]
+    classes = [{"id": "all", "title": "All", "points": ">= 0"}]
+    awards = {"covenant": COVENANT["covenant"], "compare": "rounded", "periods": [{"classes": classes}]}
+    changing = model.to_dict(cr.covenant_of("Covenant", [*CRITERIA[:10], *dated], periods=quarters))
+    plain = model.to_dict(cr.covenant_of("Covenant", CRITERIA, periods=quarters))
+
+    for parts in ({"covenant_object": changing}, {"covenant_object": plain, "awards_object": awards}):
+        assert_counts_as(3 * 12 * 4 * 2, "/api/v1/score", {"registrations_object": REGISTRATIONS, **parts})
 
 
 @pytest.mark.parametrize("route", ["check", "score", "explain", "record", "verify"])
