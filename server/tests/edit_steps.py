@@ -12,8 +12,8 @@ import openpyxl
 from hypothesis import strategies as st
 from hypothesis.stateful import rule
 
-from covenant_rules_server.forms.drafts import outline
 from covenant_rules_server.models import Publication
+from covenant_rules_server.state.tables import outline
 
 from .edited_year import FLAG, Criterion
 from .people import upload

@@ -46,7 +46,7 @@ class Person(Visitor):
         page = self.submit(path, typed)
         if renames:
             page = self.submit(page, renames)
-        if page.url.endswith("/changes"):
+        if "/setup/changes" in page.url:
             page = self.submit(page)
         assert page.url.endswith("/setup"), (path, page.text)
         return page

@@ -8,6 +8,7 @@ from __future__ import annotations
 
 from collections.abc import Collection
 from datetime import timedelta
+from itertools import takewhile
 from secrets import token_urlsafe
 from typing import Any, ClassVar, Self
 
@@ -116,9 +117,11 @@ class Year(models.Model):
         for index, round_ in enumerate(rounds):
             if round_.pk in signed or (round_.opens and round_.has_opened):  # a form is signed, or its day has come
                 furthest_begun = index
-        open_rounds = [round_ for round_ in rounds[furthest_begun:] if round_.has_opened]
+        # Nothing is due behind a month that has not opened: neither its quarter nor the year-end.
+        reached = takewhile(lambda round_: round_.has_opened or not round_.period, rounds[furthest_begun:])
+        open_rounds = [round_ for round_ in reached if round_.has_opened]
         if not open_rounds:  # their opening days are still to come
-            return rounds[0]
+            return rounds[furthest_begun]
         finished = {*published, *passed}
         return next((round_ for round_ in open_rounds if round_.pk not in finished), open_rounds[-1])
 
@@ -134,7 +137,7 @@ class Round(models.Model):
 
     year = models.ForeignKey(Year, models.PROTECT, related_name="rounds")
     kind = models.CharField(max_length=10, choices=Kind)
-    period = models.CharField(max_length=200, blank=True)  # its id in the covenant
+    period = models.CharField(max_length=200, blank=True)  # its id in the covenant, or the name of a quarter of months
     title = models.CharField(max_length=400, blank=True)
     english_title = models.CharField(max_length=400, blank=True)
     position = models.PositiveIntegerField()

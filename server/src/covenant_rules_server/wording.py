@@ -7,6 +7,7 @@ from __future__ import annotations
 
 import re
 from collections.abc import Mapping
+from decimal import Decimal
 from fractions import Fraction
 from typing import Literal
 
@@ -144,3 +145,12 @@ def open_question(question: Mapping[str, str]) -> str:
 def both_languages(text: cr.Text) -> dict[str, str]:
     """Return a title as JSON keeps it."""
     return {"vi": text.vi, "en": text.en}
+
+
+def stored_number(value: Fraction | None) -> str:
+    """Return a number as a covenant writes it, and nothing for None.
+
+    >>> stored_number(Fraction(5, 2))
+    '2.5'
+    """
+    return "" if value is None else f"{Decimal(value.numerator) / value.denominator:f}"

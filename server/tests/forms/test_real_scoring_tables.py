@@ -5,10 +5,10 @@ from zipfile import ZipFile
 
 import pytest
 
-from covenant_rules_server.forms.drafts import outline
 from covenant_rules_server.services.editions import draft_of
 from covenant_rules_server.state.questions import questionnaire
 from covenant_rules_server.state.snapshots import Snapshot
+from covenant_rules_server.state.tables import outline
 
 from ..conftest import shared_file
 from ..people import account, upload

@@ -32,7 +32,7 @@ RIGHTS = [
     ("board new_year", {"board", "admin"}, {"board", "admin"}),
     ("administrators installation_log backups", {"admin"}, {"admin"}),
     ("restore", None, {"admin"}),
-    ("home papers page minutes record account", MEMBERS, MEMBERS),
+    ("home papers page minutes record account paper", MEMBERS, MEMBERS),
     ("summary", MEMBERS | {"admin"}, {"head"}),
     ("unit", MEMBERS, WRITERS | {"peer"}),
     ("hand_in", MEMBERS, {"owner"}),
@@ -140,7 +140,7 @@ def test_no_unit_reaches_another(bloc):
     statuses = set()
     for unit, other in zip(UNITS, (*UNITS[1:], UNITS[0]), strict=True):
         for name, route in routes():
-            if (":unit>" in route and name != "account") or name == "evidence":
+            if (":unit>" in route and name not in ("account", "paper")) or name == "evidence":
                 url = address(route, round_id=bloc.round.pk, unit=other, number=files[other])
                 statuses |= {clerks[unit].get(url).status, clerks[unit].post(url, fields).status}
     assert statuses == {403, 405}

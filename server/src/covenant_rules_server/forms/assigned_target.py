@@ -21,16 +21,17 @@ from attrs import field, frozen
 from django import forms
 from django.utils.translation import gettext_lazy as _
 
-from covenant_rules_server.forms.drafts import outline, put, vietnamese
-from covenant_rules_server.forms.fields import ValueField, stored_number
+from covenant_rules_server.forms.drafts import put, vietnamese
+from covenant_rules_server.forms.fields import ValueField
 from covenant_rules_server.forms.open_rows import proposal_of
 from covenant_rules_server.forms.slot_rule import step_settings
 from covenant_rules_server.state.amounts import ALL_OR_NOTHING, apply_target, bare_unit
 from covenant_rules_server.state.fillings import LEFT_TO_UNITS
 from covenant_rules_server.state.ready_indicators import DIRECTIONS
 from covenant_rules_server.state.rules import Rules
+from covenant_rules_server.state.tables import outline
 from covenant_rules_server.state.targets import ADDS_UP, own_title
-from covenant_rules_server.wording import labels
+from covenant_rules_server.wording import labels, stored_number
 
 BETTER = {"higher": "càng cao càng tốt", "lower": "càng thấp càng tốt"}
 UNSTATED = "theo quy tắc chung."  # “by the shared rule”: in a proposal, for words that a person must read

@@ -12,7 +12,7 @@ from typing import Any
 from django import forms
 from django.utils.translation import gettext_lazy as _
 
-from covenant_rules_server.forms.classes import NO_VIOLATION
+from covenant_rules_server.forms.class_table import NO_VIOLATION
 from covenant_rules_server.forms.fields import AMOUNT, COUNT, ValueField, choices_of
 from covenant_rules_server.state.facts import ANY_RANK, group_title
 from covenant_rules_server.state.rules import Rules, as_list
@@ -53,7 +53,7 @@ class AwardConditions:
         if self.classes:
             yield "class", _choice(_("Xếp loại từ"), self.classes)
         if groups := rules.facts().get("groups"):
-            yield "group", _choice(_("Thuộc nhóm"), {name: group_title(name) for name in groups})
+            yield "group", _choice(_("Thuộc nhóm"), {name: group_title(name) for name in groups if "@" not in name})
         if earlier := _earlier_awards(rules):
             yield "earlier", _choice(_("Năm trước đã đạt"), earlier)
         yield "clean_record", forms.BooleanField(label=_("Không xét đơn vị có vi phạm"), required=False)

@@ -1,50 +1,25 @@
-"""The classes of a year, as a table of names and least points. What the table does not show, it keeps.
-
-The *band* of a class is the range of totals that it covers, such as `70 ..< 90`. A class may also have a `quota`,
-`floors` (the share that each criterion must reach) and conditions under `when`.
-"""
+"""The page of classes: one table for each month or quarter, if the year has any, and one for the year."""
 
 from __future__ import annotations
 
-from fractions import Fraction
-from itertools import pairwise
 from typing import Any
 
-import covenant_rules as cr
-from attrs import evolve, frozen
-from django import forms
 from django.utils.translation import gettext_lazy as _
 
-from covenant_rules_server.forms.drafts import DraftForm, new_id, put, retitled, vietnamese
-from covenant_rules_server.forms.fields import AMOUNT, PERCENT, ValueField, stored_number
+from covenant_rules_server.forms.class_table import ClassRow, ClassTable, set_fallbacks
+from covenant_rules_server.forms.drafts import DraftForm
+from covenant_rules_server.forms.period_classes import PeriodClasses
 from covenant_rules_server.services.editions import Draft
-from covenant_rules_server.state.rules import Rules, as_list
-from covenant_rules_server.wording import points
+from covenant_rules_server.state.rules import as_list
 
-MIN_ROWS = 5
-NO_VIOLATION = {"not": {"violation": "any"}}
-RANKED = {"rank": ">= 1"}
-NEW_QUOTA = {"of": "ranked", "rounding": "down", "order": "rank", "ties": "undecided", "unused": "lost"}
-
-
-@frozen
-class ClassRow:
-    """A class as it is written, with its least points as typed; *band* is what it had before, if it existed."""
-
-    entry: dict[str, Any]
-    least: Fraction | None
-    band: Any = None
-
-    @property
-    def includes_least(self) -> bool:
-        """Whether exactly the least points are enough."""
-        return self.band is None or self.band.with_low
+ROW_LAYOUT = "inline wide-first"
 
 
 class ClassesForm(DraftForm):
     """A row for each class, and empty ones for more."""
 
     title = _("Xếp loại")
+    is_dated = True
     intro = _(
         "Mỗi loại một dòng, ví dụ “Hoàn thành xuất sắc” từ 90 điểm. Loại thấp nhất để trống ô điểm. "
         "Đủ điểm mà thiếu điều kiện khác thì xét loại kế dưới. Tỷ lệ mới ghi được tính trên số đơn vị xếp hạng, "
@@ -52,80 +27,45 @@ class ClassesForm(DraftForm):
     )
 
     def add_fields(self) -> None:
-        """Add a row of fields for each class, and empty rows up to `MIN_ROWS`, but at least one."""
-        self.policy = self.draft.rules.policy()
-        loaded = self.draft.rules.bloc.awards
-        pairs = zip(self.policy.get("classes") or [], loaded.classes if loaded else (), strict=True)
-        self.stored = [ClassRow(entry, rule.points.low, rule.points) for entry, rule in pairs]
-        spare_rows = max(1, MIN_ROWS - len(self.stored))
-        self.rows = [*self.stored, *(ClassRow({}, None) for _spare in range(spare_rows))]
-        for position, row in enumerate(self.rows):
-            fields = {f"{name}-{position}": field for name, field in _row_fields(row).items()}
-            self.add_section(_("Loại thứ {}").format(position + 1), fields, layout="inline wide-first")
+        """Add the table of the periods, and then the year's, whose rows can count the periods' classes."""
+        rules = self.draft.rules
+        self.policy = rules.policy()
+        self.year = ClassTable(self, self.policy, rules.bloc.awards.classes if rules.bloc.awards else ())
+        self.periods = PeriodClasses(self, self.policy) if rules.bloc.covenant.periods else None
+        if self.periods:
+            self.add_section(_("Xếp loại từng kỳ, nếu có"), self.periods.settings())
+            for position in range(len(self.periods.table.rows)):
+                legend = _("Từng kỳ: loại thứ {}").format(position + 1)
+                self.add_section(legend, self.periods.table.fields_of(position), layout=ROW_LAYOUT)
+            self.add_section(_("Các vi phạm đã ghi thuộc kỳ nào?"), self.periods.violation_fields())
+        for position, row in enumerate(self.year.rows):
+            fields = self.year.fields_of(position)
+            if self.periods:
+                fields |= self.periods.condition_fields(position, row)
+            of_year = _("Cả năm: loại thứ {}") if self.periods else _("Loại thứ {}")
+            self.add_section(of_year.format(position + 1), fields, layout=ROW_LAYOUT)
 
     def edit(self) -> Draft:
         """Write the classes, the best first."""
-        rows = [row for row in map(self._typed_row, range(len(self.rows))) if row]
-        if _least_points(rows) != _least_points(self.stored):  # else the stored bands stay as they are written
-            # By falling least points; the lowest class has none, and comes last.
-            rows.sort(key=lambda row: (row.least is not None, row.least), reverse=True)
-            _write_bands(rows)
-        entries = [row.entry for row in rows]
+        rows = self.year.write()
+        if self.periods:
+            self.periods.write(self.year, rows)
         if self.has_changed():  # an untouched save must add nothing to the policy
-            self._set_fallbacks(entries)
-        _follow_classes(self.policy.get("awards") or [], [row.entry["id"] for row in self.stored], rows)
-        put(self.policy, "classes", entries)
+            set_fallbacks(self.policy)
+        if any("clean-" in name for name in self.changed_data):  # “no violation” needs a list of them among the facts
+            self.policy["facts"] = {"violations": [], **self.policy.get("facts", {})}
+        _follow_classes(self.policy.get("awards") or [], [row.entry["id"] for row in self.year.stored], rows)
+        if self.policy.get("periods") and not self.draft.rules.terms:
+            return self.with_policy(self.policy, registrations=self._with_dates_of_mergers())
         return self.with_policy(self.policy)
 
-    def _typed_row(self, position: int) -> ClassRow | None:
-        """Write the changed fields of a row into its entry, and return the row; None if its name is empty."""
-        row = self.rows[position]
-        entry = row.entry
-        typed = {name: self.cleaned_data[f"{name}-{position}"] for name in _row_fields(row)}
-        changed = {name for name in typed if f"{name}-{position}" in self.changed_data}
-        if not typed["name"]:  # a spare row, or a class that the head removes by clearing its name
-            if changed and not entry:  # a new row was filled in, but not named
-                raise forms.ValidationError({f"name-{position}": _("Xin ghi tên của loại này.")})
-            return None
-        self._write_class(entry, typed, changed)
-        least = Fraction(typed["least"]) if typed["least"] else None
-        if least and "least" in changed and (highest := _highest_total(self.draft.rules)) and least > highest:
-            message = _("Không ai đạt được mức này: tổng điểm cao nhất là {}.")
-            raise forms.ValidationError({f"least-{position}": message.format(points(highest))})
-        return evolve(row, least=least)
-
-    def _write_class(self, entry: dict[str, Any], typed: dict[str, Any], changed: set[str]) -> None:
-        """Write the *changed* ones of a row's *typed* fields into the *entry* of its class."""
-        if "name" in changed:  # a new class gets an id from its name (“loại” is class); a renamed one keeps its id
-            taken = [other.entry["id"] for other in self.rows if other.entry]
-            entry.setdefault("id", new_id(f"loai {typed['name']}", taken))
-            entry["title"] = retitled(entry.get("title"), typed["name"])
-        if "percent" in changed:
-            _set_quota(entry, typed["percent"])
-        if "floor" in changed:  # the per cent of its points that each criterion must reach
-            floors = entry.get("floors") or {}
-            put(floors, "criteria", typed["floor"])
-            put(entry, "floors", floors)
-        if "clean" in changed:  # the box “no violation”, which needs a list of violations among the facts
-            _require(entry, NO_VIOLATION, is_required=typed["clean"])
-            self.policy["facts"] = {"violations": [], **self.draft.rules.facts()}
-
-    def _set_fallbacks(self, entries: list[dict[str, Any]]) -> None:
-        """Write which class a unit gets instead, unless the policy already names one that exists.
-
-        A unit that has the points but misses a condition gets the next class (`otherwise`). One that is struck by a
-        veto gets none (`vetoed`).
-        """
-        fallbacks = {"none", *(entry["id"] for entry in entries)}
-        for entry in entries:
-            if not entry.keys() & {"quota", "floors", "when"}:  # it has no condition to miss
-                entry.pop("otherwise", None)
-            elif entry.get("otherwise") not in fallbacks:
-                entry["otherwise"] = "none" if entry is entries[-1] else "next"
-        if not entries:
-            self.policy.pop("vetoed", None)
-        elif self.policy.get("vetoed") not in fallbacks:
-            self.policy["vetoed"] = "none"
+    def _with_dates_of_mergers(self) -> dict[str, Any]:
+        """Return the registrations, in which a merger of the whole year says so, as classes of periods require."""
+        registrations = self.draft.rules.definition("registrations")
+        for entry in registrations.get("units", []):
+            if entry.get("merged_from"):
+                entry.setdefault("merged_in", self.draft.rules.bloc.covenant.period_ids[0])
+        return registrations
 
 
 def _follow_classes(awards: list[dict[str, Any]], old_ids: list[str], rows: list[ClassRow]) -> None:
@@ -141,87 +81,3 @@ def _follow_classes(awards: list[dict[str, Any]], old_ids: list[str], rows: list
             if is_or_better and new_ids != old_ids and named.intersection(new_ids):
                 lowest = max(map(new_ids.index, named.intersection(new_ids)))
                 of_unit["class"] = new_ids[: lowest + 1]
-
-
-def _highest_total(rules: Rules) -> Fraction | None:
-    """Return the most that a unit can earn, with its bonuses; None if that is unlimited or up to its own indicators."""
-    if any(criterion.slot for criterion in rules.bloc.covenant.criteria):
-        return None
-    sample = {"covenant": rules.bloc.covenant.id, "units": [{"unit": "sample", "title": "sample"}]}
-    try:
-        bloc = cr.load(_all_pending(rules.definition("covenant")), registrations=sample)
-    except cr.CovenantError:  # such as marks by units that the sample lacks
-        return None
-    return cr.score_unit(bloc, "sample").total.high
-
-
-def _all_pending(written: Any) -> Any:
-    """Return a copy of a covenant in which every missing figure leaves the points a range."""
-    if isinstance(written, dict):
-        return {key: "pending" if key == "when_missing" else _all_pending(value) for key, value in written.items()}
-    return [_all_pending(member) for member in written] if isinstance(written, list) else written
-
-
-def _set_quota(entry: dict[str, Any], percent: str) -> None:
-    """Limit a class to a *percent* of the units; an empty one removes the limit."""
-    quota = {**(entry.get("quota") or NEW_QUOTA), "percent": percent}
-    put(entry, "quota", quota if percent else None)
-    if quota["of"] == "ranked":  # the places are a share of the ranked units, so no other unit may take one
-        _require(entry, RANKED, is_required=bool(percent))
-
-
-def _row_fields(row: ClassRow) -> dict[str, forms.Field]:
-    """Return the fields of a class: name, least points, quota, floor for each criterion, and “no violation”."""
-    entry = row.entry
-    quota = entry.get("quota") or {}
-    return {
-        "name": ValueField(label=_("Tên"), initial=vietnamese(entry.get("title", "")), max_length=400),
-        "least": ValueField(
-            AMOUNT, label=_("Từ điểm") if row.includes_least else _("Trên điểm"), initial=stored_number(row.least)
-        ),
-        "percent": ValueField(
-            PERCENT,
-            label=_("Tỷ lệ tối đa (phần trăm)"),
-            initial=quota.get("percent"),
-            disabled=bool(quota) and "percent" not in quota,  # a quota of another kind is not edited here
-        ),
-        "floor": ValueField(
-            PERCENT, label=_("Mỗi tiêu chí đạt từ (phần trăm)"), initial=(entry.get("floors") or {}).get("criteria")
-        ),
-        "clean": forms.BooleanField(
-            label=_("Không có vi phạm"), required=False, initial=NO_VIOLATION in (entry.get("when") or [])
-        ),
-    }
-
-
-def _require(entry: dict[str, Any], condition: Any, *, is_required: bool) -> None:
-    """Add a *condition* to a class, or remove it."""
-    others = [other for other in entry.get("when") or [] if other != condition]
-    put(entry, "when", [*others, condition] if is_required else others)
-
-
-def _least_points(rows: list[ClassRow]) -> list[tuple[str, Fraction | None]]:
-    return [(row.entry["id"], row.least) for row in rows]
-
-
-def _write_bands(rows: list[ClassRow]) -> None:
-    """Give each class the band from its least points up to those of the class above; *rows* has the best first.
-
-    Least points of 90, 70 and none give `>= 90`, `70 ..< 90` and `< 70`.
-    """
-    if not rows:
-        return
-    best = rows[0]
-    # For every total to fall into just one class, the limits must differ, and only the lowest class may lack one.
-    has_equal_limits = len({row.least for row in rows}) < len(rows)
-    if best.least is None or rows[-1].least is not None or has_equal_limits:
-        raise forms.ValidationError(_("Cần từ hai loại, mỗi loại một mức điểm; riêng loại thấp nhất để trống ô điểm."))
-    best.entry["points"] = f"{'>=' if best.includes_least else '>'} {stored_number(best.least)}"
-    for above, row in pairwise(rows):
-        high = stored_number(above.least)
-        if row.least is None:  # the lowest class
-            row.entry["points"] = f"{'<' if above.includes_least else '<='} {high}"
-        else:  # a `<` beside the dots leaves that end out
-            low_end = "" if row.includes_least else "<"
-            high_end = "<" if above.includes_least else ""
-            row.entry["points"] = f"{stored_number(row.least)} {low_end}..{high_end} {high}"

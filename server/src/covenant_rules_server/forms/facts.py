@@ -7,7 +7,7 @@ each candidate or a `stated` list of those who passed.
 
 from __future__ import annotations
 
-from collections.abc import Iterable, Iterator
+from collections.abc import Callable, Iterable, Iterator
 from typing import Any
 
 import covenant_rules as cr
@@ -19,6 +19,8 @@ from django.utils.translation import gettext_lazy as _
 
 from covenant_rules_server.forms.drafts import new_id
 from covenant_rules_server.forms.fields import AMOUNT, COUNT, DayField, ValueField, choices_of
+from covenant_rules_server.state.closed_periods import periods_from
+from covenant_rules_server.state.dated_lists import with_list_changed, without_idle_lists
 from covenant_rules_server.state.differences import describe, titles_of
 from covenant_rules_server.state.facts import (
     HEADS_BY_CLASS,
@@ -32,6 +34,7 @@ from covenant_rules_server.state.facts import (
     values_under,
     violation_kinds,
 )
+from covenant_rules_server.state.keys import period_of, split_period
 from covenant_rules_server.state.rules import MOVE_UP, MOVING_KEYS, Rules, as_list
 from covenant_rules_server.wording import spoken
 
@@ -196,9 +199,14 @@ class SuggestingInput(forms.TextInput):
 
 
 class FactForm(forms.Form):
-    """A new row of one section of facts."""
+    """A new row of one section of facts.
 
-    def __init__(self, data: Any, rules: Rules, name: str) -> None:
+    It is entered in the round of some *periods*, or of none. A changed group counts from the period *counts_from*.
+    """
+
+    def __init__(
+        self, data: Any, rules: Rules, name: str, periods: tuple[str, ...] = (), counts_from: str = ""
+    ) -> None:
         """Add a field for each column of the section *name*, which is also kept as the form's `prefix`."""
         super().__init__(data, prefix=name, label_suffix="")
         self.table = TABLES[name]
@@ -206,6 +214,9 @@ class FactForm(forms.Form):
         self.stored = rules.facts().get(name)
         fields = _fact_fields(rules, name)
         self.fields.update({column: fields[column] for column in self.table.columns})
+        self.counts_from = counts_from
+        if "period" in self.fields:
+            self._fit_to_periods(rules, periods)
         if name == "decided":  # a decision names an award or a class, so neither field is required
             self.fields["award"].required = False
             self.fields["class"].required = False
@@ -219,6 +230,28 @@ class FactForm(forms.Form):
         if name in MOVING_KEYS and not rules.policy().get(MOVING_KEYS[name]) and limits_ranks(rules.policy()):
             hint = _("Quy chế chưa nói điều này. Câu trả lời áp dụng cho mọi trường hợp ghi ở mục này.")
             self.fields["below"] = forms.ChoiceField(label=_("Các đơn vị xếp sau"), choices=BELOW, help_text=hint)
+
+    def _fit_to_periods(self, rules: Rules, periods: tuple[str, ...]) -> None:
+        """Give a row the period of its round. A decision is of the month or quarter that is classed, or of the year."""
+        covenant = rules.bloc.covenant
+        terms = [term for term in rules.terms if periods and set(periods) <= set(term.periods)]
+        term = min(terms, key=lambda term: len(term.periods), default=None)
+        if self.prefix == "violations" and covenant.periods:
+            is_tested = any(violation_kinds(rules.policy().get("periods")))
+            choices = choices_of({each.id: each.title for each in covenant.periods}, "" if is_tested else _("Cả năm"))
+            initial = periods[-1] if periods else ""
+            self.fields["period"] = forms.ChoiceField(
+                label=_("Kỳ"), choices=choices, initial=initial, required=is_tested
+            )
+        elif term:
+            self.fields["period"] = forms.ChoiceField(label=_("Kỳ"), choices=[(term.name, spoken(term.title))])
+            classes = choices_of({rule.id: rule.title for rule in term.policy.classes})
+            for name in self.fields.keys() & {"class", "quota"}:
+                self.fields[name] = forms.ChoiceField(label=_("Xếp loại"), choices=classes)
+            if "award" in self.fields:  # a period has no awards
+                self.fields["award"] = forms.ChoiceField(label=_("Danh hiệu"), choices=choices_of({}))
+        elif not rules.terms:
+            del self.fields["period"]
 
     def below(self) -> str:
         """Return `move_up` or `stay` for the units below one that withdraws or is disqualified; else nothing.
@@ -272,8 +305,16 @@ class FactForm(forms.Form):
     def rows(self) -> Iterator[list[str]]:
         """Yield the cells of each stored row for the page, with titles in place of ids."""
         titles = {column: dict(getattr(field, "choices", ())) for column, field in self.fields.items()}
-        for column in titles.keys() & {"unit", "award"}:  # a stored row may name what is not offered
+        for column in titles.keys() & {
+            "unit",
+            "award",
+            "class",
+            "quota",
+            "period",
+        }:  # a stored row may name what is not offered
             titles[column] = titles_of(self.rules) | titles[column]
+        if "group" in titles:
+            titles["group"] |= {key: _dated_title(self.rules, key) for key in self.stored or {} if period_of(key)}
         if "from" in titles:  # a row that names no award, or `all`, gets the title of the empty choice: “All”
             titles["from"] |= dict.fromkeys((describe(None), "all"), titles["from"][""])
         for row in self.table.rows(self.stored):
@@ -289,12 +330,38 @@ class FactForm(forms.Form):
             if any(row.items() <= stored.items() for stored in rows):  # already listed with the same details
                 return self.stored
             row = {"person": new_id(row["title"], self.taken_ids), **row}
+        if self.prefix == "groups" and self._periods_read_groups():
+            return self._with_group(row["group"], lambda members: list(dict.fromkeys([*members, row["unit"]])))
         return self.table.section(rows if row in rows else [*rows, row], self.stored)
+
+    def _periods_read_groups(self) -> bool:
+        of_periods = self.rules.policy().get("periods")
+        has_quota_by_group = any(
+            rule.quota and (rule.quota.within == "group" or (rule.quota.of and rule.quota.of.kind == "group"))
+            for term in self.rules.terms
+            for rule in term.policy.classes
+        )
+        return has_quota_by_group or any(values_under("group", of_periods))
+
+    def _with_group(self, group: str, change: Callable[[list[str]], list[str]]) -> Any:
+        """Return the groups with one of them changed for the year, and for the periods from `counts_from` on."""
+        periods = periods_from(self.rules, self.counts_from)
+        return without_idle_lists(with_list_changed(self.stored or {}, group, change, self.rules, periods), self.rules)
 
     def without_row(self, position: str) -> Any:
         """Return the section without one of its rows."""
-        rows = [row for place, row in enumerate(self.table.rows(self.stored)) if str(place) != position]
-        return self.table.section(rows, self.stored)
+        rows = {str(place): row for place, row in enumerate(self.table.rows(self.stored))}
+        row = rows.pop(position, None)
+        if row and self.prefix == "groups" and self._periods_read_groups() and not period_of(row["group"]):
+            return self._with_group(row["group"], lambda members: [unit for unit in members if unit != row["unit"]])
+        return self.table.section(list(rows.values()), self.stored)
+
+
+def _dated_title(rules: Rules, key: str) -> str:
+    """Return the name of a group's list for some periods: “Leaders (January – June)” for `leaders@t1..t6`."""
+    group, span = split_period(key)
+    titles = (spoken(rules.names.get(name, name)) for name in span.split(".."))
+    return f"{group_title(group)} ({' – '.join(titles)})"
 
 
 def _who_field(rules: Rules, name: str) -> forms.ChoiceField:
@@ -369,6 +436,7 @@ def _fact_fields(rules: Rules, name: str) -> dict[str, forms.Field]:
         "class": forms.ChoiceField(label=_("Xếp loại"), choices=choices_of(classes)),
         "report": forms.ChoiceField(label=_("Báo cáo"), choices=choices_of(reports)),
         "leader": forms.ChoiceField(label=_("Là lãnh đạo"), choices=(("false", _("không")), ("true", _("có")))),
+        "period": forms.ChoiceField(label=_("Kỳ"), choices=choices_of({}, _("Cả năm")), required=False),
         "day": DayField(label=_("Ngày")),
         "kind": ValueField(
             label=_("Loại vi phạm"), required=True, help_text=", ".join(kinds), widget=SuggestingInput(kinds)

@@ -10,8 +10,6 @@ from __future__ import annotations
 import re
 from collections.abc import Mapping
 from datetime import date
-from decimal import Decimal
-from fractions import Fraction
 from typing import Any
 
 import covenant_rules as cr
@@ -164,15 +162,6 @@ def keeping_choice(label: Any, choices: Mapping[str, Any], stored: str | None) -
     stored = stored or ""
     options = {**choices, stored: choices.get(stored, stored)}
     return forms.ChoiceField(label=label, choices=options, initial=stored, required="" not in options)
-
-
-def stored_number(value: Fraction | None) -> str:
-    """Return a number as a covenant writes it, and nothing for None.
-
-    >>> stored_number(Fraction(5, 2))
-    '2.5'
-    """
-    return "" if value is None else f"{Decimal(value.numerator) / value.denominator:f}"
 
 
 def rated_field() -> forms.Field:

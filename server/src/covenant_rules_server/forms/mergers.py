@@ -1,7 +1,8 @@
 """The form that says which units were merged into one during the year, and how their figures are put together.
 
 The *successor* is the unit that the page is about, and has `self.entry`. Its predecessors, the *former* units, lose
-their entries and stand under its `merged_from`, with a `share` if only part of one joined.
+their entries and stand under its `merged_from`, with a `share` if only part of one joined. A merger that
+counts from a later period names it under `merged_in`, and the former units keep their entries for the time before.
 """
 
 from __future__ import annotations
@@ -12,13 +13,14 @@ from typing import Any
 from django import forms
 from django.utils.translation import gettext_lazy as _
 
-from covenant_rules_server.forms.drafts import put
+from covenant_rules_server.forms.drafts import COUNTS_FROM, put
 from covenant_rules_server.forms.fields import PERCENT, ValueField
 from covenant_rules_server.forms.units import RegistrationForm
 from covenant_rules_server.models import Year
 from covenant_rules_server.services.editions import Draft
 from covenant_rules_server.state.answers import FINAL
-from covenant_rules_server.state.keys import Key
+from covenant_rules_server.state.closed_periods import later_start, periods_from
+from covenant_rules_server.state.keys import Key, period_of
 from covenant_rules_server.state.mergers import BeforeMerger, with_unit_restored
 from covenant_rules_server.state.rules import Rules
 from covenant_rules_server.state.snapshots import Snapshot
@@ -96,19 +98,16 @@ class MergerForm(RegistrationForm):
 
     def _check_own_figures(self) -> None:
         """Refuse a new way of merging a figure that the successor has reported too, since only its own would count."""
-        now = Snapshot.of(Year.objects.get(sheet=self.draft.sheet).final_round())
-
-        def reported(unit: str) -> set[str]:
-            return {key for key, answer in now.answers(unit).at(FINAL).items() if answer.value}
-
         message = _(
             "{} đã ghi số liệu này, nên số của đơn vị cũ sẽ không được gộp. Muốn gộp cả hai, hãy thêm một đơn vị mới "
             "rồi sáp nhập cả hai vào đó. Nếu số đã ghi là số chung, chọn “Đơn vị mới tự báo cáo”."
         )
-        own = reported(self.registration.unit)
+        own = self._reported(self.registration.unit)
+        if self.entry.get("merged_in"):  # the figures of earlier periods are not put together
+            own = {key for key in own if period_of(key) in periods_from(self.draft.rules, self.entry["merged_in"])}
         problems = {}
         for former in self.entry.get("merged_from") or []:
-            for key in own & reported(former):
+            for key in own & self._reported(former):
                 name = f"merge:{Key.parse(key).stem}"
                 is_new = name in self.changed_data or former not in self.registration.merged_from
                 if is_new and self.cleaned_data.get(name):
@@ -130,12 +129,38 @@ class MergerForm(RegistrationForm):
         put(entry, "merged_from", formers)
         put(entry, "former_names", {unit: both_languages(titles[unit]) for unit in formers})
         put(entry, "shares", {unit: typed[f"share:{unit}"] for unit in formers if typed[f"share:{unit}"]})
-        units = [other for unit, other in self.entries.items() if unit not in formers]
+        is_later = self._write_period(formers)
+        units = [other for unit, other in self.entries.items() if is_later or unit not in formers]
 
         # An unticked predecessor needs an entry again, unless a part of it still belongs to another successor.
         placed = {unit for other in units for unit in (other["unit"], *(other.get("merged_from") or []))}
         released = [unit for unit in self.registration.merged_from if unit not in placed]
         return [*units, *map(self._restore, released)]
+
+    def _write_period(self, formers: list[str]) -> bool:
+        """Write from which period the merger counts, and say whether the *formers* are scored by themselves before."""
+        rules = self.draft.rules
+        successor = self.registration
+        if not formers:
+            self.entry.pop("merged_in", None)
+            return False
+        start = later_start(rules, self.counts_from)
+        if start is None:  # it counts all year, which the library wants stated where periods have classes
+            put(self.entry, "merged_in", rules.terms and rules.bloc.covenant.period_ids[0])
+            return False
+        if successor.merged_from and successor.merged_in != start.id:
+            message = _("Đơn vị này đã nhận sáp nhập từ một kỳ khác. Hãy chọn kỳ ấy, hoặc thêm một đơn vị mới.")
+            raise forms.ValidationError({COUNTS_FROM: message})
+        self.entry["merged_in"] = start.id
+        if not successor.merged_from and not successor.active.first and self._reported(successor.unit):
+            # It existed before and only takes others in, so it keeps its earlier periods.
+            first_day = rules.bloc.covenant.periods[0].valid.first
+            self.entry["active"] = (self.entry.get("active") or {}) | {"from": first_day}
+        return True
+
+    def _reported(self, unit: str) -> set[str]:
+        now = Snapshot.of(Year.objects.get(sheet=self.draft.sheet).final_round())
+        return {key for key, answer in now.answers(unit).at(FINAL).items() if answer.value}
 
     def _restore(self, unit: str) -> dict[str, Any]:
         """Return the entry that a *unit* had before its merger, and put its facts and matches back."""

@@ -87,6 +87,8 @@ class TableYearForm(TableFields, NewYearForm):
         rhythm = self.cleaned_data["rhythm"]
         movement = self._movement()
         identity = {"covenant": new_id(self.cleaned_data["title"]), **self.identity(rhythm)}
+        if rhythm:  # the year is then the mean of the totals that its months print
+            identity["rounding"] = {"decimals": "2", "mode": "half_up", "at": "period"}
         if movement:
             identity["title"] = self.cleaned_data["title"]  # without the year, since its papers give its dates
         parts, open_rows = self.read_parts(identity)

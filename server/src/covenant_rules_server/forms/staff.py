@@ -11,6 +11,8 @@ from django.utils.translation import gettext_lazy as _
 
 from covenant_rules_server.forms.units import RegistrationForm
 from covenant_rules_server.services.editions import Draft
+from covenant_rules_server.state.closed_periods import periods_from
+from covenant_rules_server.state.dated_lists import with_list_changed
 from covenant_rules_server.state.preconditions import FAILING_STAFF, counts_staff, leaders_without_staff
 from covenant_rules_server.state.rules import as_list
 from covenant_rules_server.wording import spoken
@@ -60,8 +62,11 @@ class StaffForm(RegistrationForm):
             raise forms.ValidationError({"nobody": _("Đánh dấu các cấp dưới, hoặc chỉ đánh dấu ô này.")})
         if not self.has_changed():
             return self.draft
-        if staff or has_nobody:
-            self.match[superior] = staff
-        else:
-            self.match.pop(superior, None)
+        rules = self.draft.rules
+        periods = periods_from(rules, self.counts_from)
+        match = with_list_changed(self.match, superior, lambda _before: staff, rules, periods)
+        if not (staff or has_nobody or any(key.startswith(f"{superior}@") for key in match)):
+            del match[superior]
+        self.match.clear()
+        self.match |= match
         return self.with_parts(links=self.links)

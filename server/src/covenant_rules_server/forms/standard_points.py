@@ -3,11 +3,9 @@
 from __future__ import annotations
 
 from collections.abc import Iterable, Sequence
-from fractions import Fraction
 from typing import Any
 
-from covenant_rules_server.forms.drafts import outline
-from covenant_rules_server.forms.fields import stored_number
+from covenant_rules_server.state.tables import exact_totals, update_totals
 
 
 def set_points(covenant: dict[str, Any], node: dict[str, Any], points: str) -> None:
@@ -15,17 +13,9 @@ def set_points(covenant: dict[str, Any], node: dict[str, Any], points: str) -> N
 
     If a content of 30 has criteria of 10 and 20, and the 10 becomes 15, the content becomes 35. One of 40 stays 40.
     """
-    contents = covenant["contents"]
-    totals = [(covenant, "scale", contents)]
-    totals += [
-        (parent, "points", parent["criteria"])
-        for parent, _siblings in outline(contents)
-        if parent is not node and "criteria" in parent
-    ]
-    exact_totals = [(parent, key, addends) for parent, key, addends in totals if parent.get(key) == _sum_of(addends)]
+    exact = exact_totals(covenant) - {node["id"]}
     node["points"] = points
-    for parent, key, addends in reversed(exact_totals):  # the innermost first, since the outer ones add them up
-        parent[key] = _sum_of(addends)
+    update_totals(covenant, exact)
 
 
 def update_repeated_points(
@@ -46,7 +36,3 @@ def update_repeated_points(
     for entry, key in places:
         if entry.get(key) == old:
             entry[key] = new
-
-
-def _sum_of(nodes: list[dict[str, Any]]) -> str:
-    return stored_number(sum((Fraction(node["points"]) for node in nodes), Fraction()))

@@ -17,12 +17,13 @@ from attrs import frozen
 from django.utils.translation import gettext as _
 
 from covenant_rules_server.forms.assigned_target import AssignedTarget, proposed_target, target_in_force
-from covenant_rules_server.forms.drafts import outline, vietnamese
-from covenant_rules_server.forms.fields import THOUSANDS, stored_number
+from covenant_rules_server.forms.drafts import vietnamese
+from covenant_rules_server.forms.fields import THOUSANDS
 from covenant_rules_server.forms.open_rows import reworded_criteria
 from covenant_rules_server.services.editions import Draft
 from covenant_rules_server.state.fillings import LEFT_TO_UNITS
-from covenant_rules_server.wording import printed_number
+from covenant_rules_server.state.tables import outline
+from covenant_rules_server.wording import printed_number, stored_number
 
 AMOUNTS = ("each", "most")  # in points, or in per cent of a row's points
 USUAL_STEP = {"per": "1", "steps_of": "part"}

@@ -5,7 +5,9 @@ A *post* says which criteria apply to a unit or person. A *profile* is a sector'
 
 from __future__ import annotations
 
-from collections.abc import Container
+from collections.abc import Container, Mapping
+from datetime import date, timedelta
+from itertools import groupby
 from typing import Any
 
 import covenant_rules as cr
@@ -18,8 +20,12 @@ from covenant_rules_server.forms.fields import DayField, ValueField, keeping_cho
 from covenant_rules_server.forms.pasted_names import name_key, read_names
 from covenant_rules_server.models import Year
 from covenant_rules_server.services.editions import Draft
+from covenant_rules_server.state.closed_periods import periods_from
 from covenant_rules_server.state.facts import rename_units
+from covenant_rules_server.state.keys import split_period
 from covenant_rules_server.state.mergers import with_people_moved
+from covenant_rules_server.state.publications import publications_of_periods
+from covenant_rules_server.state.results import summary_of
 from covenant_rules_server.state.rules import Rules, as_list
 from covenant_rules_server.wording import spoken
 
@@ -28,6 +34,7 @@ class PastedUnitsForm(DraftForm):
     """New units, as a list from Word or a column from Excel."""
 
     title = _("Thêm đơn vị")
+    is_dated = True
 
     names = forms.CharField(
         label=_("Tên các đơn vị"),
@@ -60,6 +67,8 @@ class PastedUnitsForm(DraftForm):
         rules = self.draft.rules
         registrations = rules.registrations_with()
         common = {key: self.cleaned_data[key] for key in ("post", "profile") if self.cleaned_data.get(key)}
+        if eve := _eve_of(rules, self.counts_from):  # a newcomer has no part in the earlier periods
+            common["active"] = {"from": eve + timedelta(days=1)}
         taken = set(rules.titles)
         for name in self.cleaned_data["names"]:
             unit = new_id(name, taken)
@@ -70,6 +79,8 @@ class PastedUnitsForm(DraftForm):
 
 class RegistrationForm(DraftForm):
     """Edits the registration of the unit *name*."""
+
+    is_dated = True
 
     def __init__(self, data: Any, files: Any, draft: Draft, name: str) -> None:
         registration = draft.rules.registrations.get(name)
@@ -114,7 +125,7 @@ class UnitForm(RegistrationForm):
     because = ValueField(label=_("Nếu không xếp hạng, ghi lý do"))
 
     def add_fields(self) -> None:
-        """Fill the fields in, and add the post for each period."""
+        """Fill the fields in, and add the post. One that changes during the year starts unchosen."""
         registration = self.registration
         self.initial["name"] = " ".join(registration.title.vi.split())
         self.initial["first"] = registration.active.first
@@ -122,14 +133,17 @@ class UnitForm(RegistrationForm):
         self.initial["because"] = registration.unranked_because
         self.fields.update(_profile_field(self.draft.rules, self.entry.get("profile")))
         if posts := _posts(self.draft.rules):
-            periods = {str(period.id): spoken(period.title) for period in self.draft.rules.bloc.covenant.periods}
-            for period, title in (periods or {"": ""}).items():  # without periods, one field `post:` is for the year
-                self.fields[f"post:{period}"] = forms.ChoiceField(
-                    label=f"{_('Vị trí')} {title}",
-                    choices=posts,
-                    initial=registration.posts.get(period or None),
-                    required=False,
-                )
+            changes = _changes_of_post(registration.posts)
+            is_one_post = len(changes) == 1
+            titles = self.draft.rules.names
+            history = (f"{spoken(titles[period])}: {dict(posts)[post]}" for period, post in changes.items() if period)
+            self.fields["post"] = forms.ChoiceField(
+                label=_("Vị trí"),
+                choices=posts,
+                initial=next(iter(changes.values())) if is_one_post else "",
+                help_text="" if is_one_post else " → ".join(history),
+                required=False,
+            )
         self.fields["remove"] = forms.BooleanField(label=_("Đưa đơn vị này ra khỏi danh sách"), required=False)
 
     def clean_name(self) -> str:
@@ -144,10 +158,23 @@ class UnitForm(RegistrationForm):
     def edit(self) -> Draft:
         """Change or remove the unit."""
         if self.cleaned_data["remove"]:
-            return self.with_units([other for other in self.entries.values() if other is not self.entry])
+            return self._removed()
         for key, value in self._changes_to_entry().items():
             put(self.entry, key, value)
         return self.with_parts(registrations=self.registrations)
+
+    def _removed(self) -> Draft:
+        """Return the draft in which the unit leaves before the chosen period, or has never taken part."""
+        active = self.registration.active
+        eve = _eve_of(self.draft.rules, self.counts_from)
+        if eve and eve >= (active.first or date.min):
+            self.entry["active"] = (self.entry.get("active") or {}) | {"to": min(eve, active.last or eve)}
+            return self.with_parts(registrations=self.registrations)
+        publications = publications_of_periods(Year.objects.get(sheet=self.draft.sheet))
+        if any(row["unit"] == self.registration.unit for published in publications for row in summary_of(published)):
+            message = _("Tên này có trong kết quả đã công bố. Hãy ghi “Đến ngày”, hoặc chọn một kỳ sau ở “Tính từ”.")
+            raise forms.ValidationError({"remove": message})
+        return self.with_units([other for other in self.entries.values() if other is not self.entry])
 
     def _changes_to_entry(self) -> dict[str, Any]:
         """Return the new value of each key of the unit's entry whose fields were changed; an empty one removes it."""
@@ -159,26 +186,40 @@ class UnitForm(RegistrationForm):
             changes["active"] = {key: day for key, day in (("from", typed["first"]), ("to", typed["last"])) if day}
         if "because" in self.changed_data:  # a reason makes the unit unranked, and clearing it ranks the unit again
             changes |= {"ranked": "false" if typed["because"] else "", "because": typed["because"]}
-        if any(name.startswith("post:") for name in self.changed_data):
+        if "post" in self.changed_data:
             changes["post"] = self._typed_post()
         if "profile" in self.changed_data:
             changes["profile"] = typed["profile"]
         return changes
 
-    def _typed_post(self) -> str | dict[str, str]:
-        """Return the post for the whole year, or the posts by period if the year has periods."""
-        by_period: dict[str, str] = {
-            name.removeprefix("post:"): post
-            for name, post in self.cleaned_data.items()
-            if name.startswith("post:") and post
-        }
-        return by_period.get("", by_period)
+    def _typed_post(self) -> str | dict[str | None, str]:
+        """Return the post for the whole year, or for a promotion such posts as `{"t1": "clerk", "t7": "leader"}`."""
+        post: str = self.cleaned_data["post"]
+        if not post or not self.counts_from:
+            return post
+        later = periods_from(self.draft.rules, self.counts_from)
+        changes = _changes_of_post({**self.registration.posts, **dict.fromkeys(later, post)})
+        return post if set(changes.values()) == {post} else changes
+
+
+def _changes_of_post(posts: Mapping[str | None, str]) -> dict[str | None, str]:
+    """Return each of the *posts* by period under the first period in which it is held."""
+    return {next(periods): post for post, periods in groupby(posts, posts.__getitem__)}
+
+
+def _eve_of(rules: Rules, counts_from: str) -> date | None:
+    """Return the last day before a change counts; None if it counts all year."""
+    periods = rules.bloc.covenant.periods
+    earlier = periods[: len(periods) - len(periods_from(rules, counts_from))]
+    return earlier[-1].valid.last if earlier else None
 
 
 def _links_without(links: dict[str, Any], rules: Rules, removed: set[str]) -> dict[str, Any]:
     """Return the links without the *removed* units in any source's `match`, which pairs units here with units there."""
     for name, source in links.get("sources", {}).items():
-        match = {unit: others for unit, others in source.get("match", {}).items() if unit not in removed}
+        match = {
+            unit: others for unit, others in source.get("match", {}).items() if split_period(unit)[0] not in removed
+        }
         if removed and name in rules.own_sources:  # the source is this year, so they also leave each superior's staff
             match = {unit: [other for other in as_list(staff) if other not in removed] for unit, staff in match.items()}
         put(source, "match", match)

@@ -15,7 +15,7 @@ from attrs import evolve
 from django import forms
 from django.utils.translation import gettext_lazy as _
 
-from covenant_rules_server.forms.drafts import DraftForm, outline
+from covenant_rules_server.forms.drafts import DraftForm
 from covenant_rules_server.forms.kept_contents import keep_content_settings
 from covenant_rules_server.forms.kept_criteria import Kept, keep_criteria
 from covenant_rules_server.forms.open_rows import NEW_WORDS
@@ -26,6 +26,7 @@ from covenant_rules_server.state.kept_targets import with_targets_kept
 from covenant_rules_server.state.meanings import indicators
 from covenant_rules_server.state.renames import Renames, unit_partners
 from covenant_rules_server.state.rules import PARTS, Rules, load_rules
+from covenant_rules_server.state.tables import outline
 from covenant_rules_server.wording import both_languages, open_question
 
 NO_COVENANT_IN_WORKBOOK = "E943"

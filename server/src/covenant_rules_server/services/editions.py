@@ -6,7 +6,8 @@ Facts such as ballots are either written in the texts or *entered* in the browse
 
 from __future__ import annotations
 
-from collections.abc import Callable
+from collections import Counter
+from collections.abc import Callable, Iterator, Mapping
 from hashlib import sha256
 from itertools import islice
 from typing import Any
@@ -33,32 +34,50 @@ from covenant_rules_server.models import (
 )
 from covenant_rules_server.services import accounts, publishing, rounds
 from covenant_rules_server.services.acts import Actor, writing
-from covenant_rules_server.state.differences import Difference
+from covenant_rules_server.state.answers import FINAL
+from covenant_rules_server.state.closed_periods import (
+    Correction,
+    first_open_period,
+    later_start,
+    periods_from,
+    refuse_corrections,
+)
+from covenant_rules_server.state.dated_lists import without_idle_lists
+from covenant_rules_server.state.dated_tables import table_from
+from covenant_rules_server.state.differences import NOTHING, Difference
 from covenant_rules_server.state.effects import Effects, effects
 from covenant_rules_server.state.facts import rename_units, violation_kinds
 from covenant_rules_server.state.kept_targets import with_renamed_targets
-from covenant_rules_server.state.keys import RETIRED, period_of
+from covenant_rules_server.state.keys import RETIRED, in_period, period_of
 from covenant_rules_server.state.mergers import BeforeMerger, with_people_moved, with_unit_restored
+from covenant_rules_server.state.questions import key_title
 from covenant_rules_server.state.removals import removals, reopened_rows, replaced_criteria
 from covenant_rules_server.state.renames import Renames, doubts
-from covenant_rules_server.state.rules import Rules, rules_in
+from covenant_rules_server.state.rules import UNEQUAL_TABLES, Rules, rules_in
 from covenant_rules_server.state.snapshots import Snapshot, last_id
 from covenant_rules_server.state.sources import check_awards
 from covenant_rules_server.state.target_values import left_behind, with_targets_moved
 from covenant_rules_server.state.targets import asks_for_targets
-from covenant_rules_server.wording import both_languages
+from covenant_rules_server.wording import both_languages, spoken
 
 BATCH = 500  # ids in one statement
 
 
 @frozen
 class Draft:
-    """The texts that the head works on: the waiting proposal if there is one, else those in force."""
+    """The texts that the head works on: the waiting proposal if there is one, else those in force.
+
+    Attributes:
+        counts_from: the period from which its changes count; nothing in a year without periods.
+        taken_over: the new key of each later figure whose criterion ends before that period.
+    """
 
     rules: Rules
     open_rows: list[dict[str, Any]]
     sheet: int = 0
     proposal: int = 0
+    counts_from: str = ""
+    taken_over: Mapping[str, str] = field(factory=dict)
 
     @property
     def version(self) -> str:
@@ -82,19 +101,45 @@ class Review:
         return not self.effects.misfits and not any(move.revoked for move in self.effects.moves)
 
     @property
+    def refused(self) -> list[Correction]:
+        """What it would do to periods that were published, and lie before the one that it counts from."""
+        chosen = set(periods_from(self.draft.rules, self.draft.counts_from))
+        return [change for change in self.effects.corrections if chosen.isdisjoint(change.periods)]
+
+    @property
     def digest(self) -> str:
         """A hash of what the head has to confirm, which shows whether that has changed since."""
         revoked = [move for move in self.effects.moves if move.revoked]
-        shown = (self.draft.version, self.renames, self.effects.misfits, revoked, self.removals)
+        corrected = (self.draft.counts_from, self.effects.corrections)
+        shown = (self.draft.version, self.renames, self.effects.misfits, revoked, self.removals, corrected)
         return sha256(repr(shown).encode()).hexdigest()
 
 
 def draft_of(year: Year) -> Draft:
     """Return the draft of a year."""
     now = Snapshot.of(year.final_round())
+    counts_from = first_open_period(year, now.rules)
     if proposal := Proposal.objects.filter(year=year).last():
-        return Draft(rules_in(proposal), proposal.open_rows, now.version.sheet, proposal.pk)
-    return Draft(now.rules, Sheet.objects.get(pk=now.version.sheet).open_rows, now.version.sheet)
+        return Draft(rules_in(proposal), proposal.open_rows, now.version.sheet, proposal.pk, counts_from)
+    return Draft(now.rules, Sheet.objects.get(pk=now.version.sheet).open_rows, now.version.sheet, 0, counts_from)
+
+
+def counting_from(year: Year, draft: Draft, period: str) -> Draft:
+    """Return a draft whose changes of the table count from *period*, if that is a later one.
+
+    A proposal is stored without those dates, so that the head can go on editing, and choose the period last.
+    """
+    in_force = Snapshot.of(year.final_round()).rules
+    start = later_start(in_force, period)
+    if start is None or draft.rules.bloc.covenant.periods != in_force.bloc.covenant.periods:
+        return evolve(draft, counts_from=period)
+    dated = table_from(start.valid.first, in_force, draft.rules)
+    taken_over = {
+        in_period(old, later): in_period(new or retired_id(draft, old), later)
+        for old, new in dated.successors.items()
+        for later in periods_from(in_force, period)
+    }
+    return evolve(draft, rules=dated.rules, counts_from=period, taken_over=taken_over)
 
 
 def propose(actor: Actor, year: Year, draft: Draft, *, replaces_table: bool = False) -> bool:
@@ -117,13 +162,21 @@ def propose(actor: Actor, year: Year, draft: Draft, *, replaces_table: bool = Fa
             return True
         acts = (Figure.objects.filter(round__year=year), Signature.objects.filter(round__year=year), year.votes_set)
         must_wait = draft.proposal or draft.rules.lacks_awards or undoes_edits or any(table.exists() for table in acts)
-        if not (must_wait or doubts(year, in_force, draft.rules)):
+        # The review is also where a changed table gets its dates.
+        needs_dates = (
+            later_start(in_force, draft.counts_from) and draft.rules.texts["covenant"] != in_force.texts["covenant"]
+        )
+        if not (must_wait or needs_dates or _has_unequal_tables(draft) or doubts(year, in_force, draft.rules)):
             reviewed = review(year, draft, Renames())
             if not reviewed.removals:
                 _enact(actor, year, reviewed)
                 return True
         keep_proposal(actor, year, draft)
     return False
+
+
+def _has_unequal_tables(draft: Draft) -> cr.Diagnostic | None:
+    return next((refusal for refusal in draft.rules.refusals if refusal.code == UNEQUAL_TABLES), None)
 
 
 def table_changes(year: Year, draft: Draft) -> list[Difference]:
@@ -184,6 +237,12 @@ def review(year: Year, draft: Draft, renames: Renames) -> Review:
     registered first follow these answers, so the review holds an adjusted draft.
     """
     check_awards(draft.rules)
+    if unequal := _has_unequal_tables(draft):
+        message = _(
+            "Bảng điểm có {old} điểm chuẩn ở {before} nhưng {new} ở {period}, mà điểm năm là trung bình các kỳ. "
+            "Bấm “Sửa tiếp” và sửa các tiêu chí khác cho đủ tổng, hoặc cho bản sửa tính từ kỳ đầu tiên."
+        )
+        raise RefusedError(message.format_map({name: spoken(value) for name, value in unequal.values.items()}))
     in_force = Snapshot.of(year.final_round()).rules
     # If "Revenue" moved from 1.2 to 1.3 but the draft still has the units' targets under 1.2, they move too.
     if renames.keys:
@@ -193,13 +252,32 @@ def review(year: Year, draft: Draft, renames: Renames) -> Review:
     # Where the draft has no targets for a renamed unit or row, those in force are carried over.
     if renames != Renames():
         draft = evolve(draft, rules=with_renamed_targets(in_force, draft.rules, renames))
+    renames = evolve(renames, keys={**renames.keys, **draft.taken_over})
     facts = _fitting_facts(_entered_facts_to_keep(year, in_force, draft, renames), draft.rules)
     new = draft.rules.with_facts(facts)
     old = Snapshot.of(year.final_round()).rules_with_facts
     # Facts are mended on their own page, which opens once the awards can be read.
     if new.lacks_awards or not old.lacks_awards:
         new.require_no_worse_than(old)
-    return Review(draft, renames, facts, effects(year, new, renames), removals(old, new, renames))
+    return Review(
+        draft,
+        renames,
+        facts,
+        effects(year, draft.rules, new, renames),
+        [*removals(old, new, renames), *_given_up(year, draft)],
+    )
+
+
+def _given_up(year: Year, draft: Draft) -> Iterator[Difference]:
+    """Yield the later figures of a criterion that ends, where no copy of it can take them over."""
+    retired = {key for key, new_key in draft.taken_over.items() if new_key.startswith(RETIRED)}
+    if not retired:
+        return
+    now = Snapshot.of(year.final_round())
+    entered = (now.answers(unit).at(FINAL) for unit in now.rules.titles)
+    counts = Counter(key for answers in entered for key in answers if key in retired and answers[key].value)
+    for key, count in counts.items():
+        yield Difference(key_title(now.rules, key), _("{} số liệu").format(count), NOTHING)
 
 
 def _entered_facts_to_keep(year: Year, old: Rules, draft: Draft, renames: Renames) -> dict[str, Any]:
@@ -244,7 +322,10 @@ def _fitting_facts(entered: dict[str, Any], rules: Rules) -> dict[str, Any]:
     policy = rules.bloc.awards
     # The entered groups replace the written ones, so each group that the rules declare is added, at least empty.
     if "groups" in facts:
-        facts["groups"] = {group: [] for group in rules.facts().get("groups") or {}} | facts["groups"]
+        facts["groups"] = {group: [] for group in rules.facts().get("groups") or {} if not period_of(group)} | facts[
+            "groups"
+        ]
+        facts["groups"] = without_idle_lists(facts["groups"], rules)
     award_ids = {award.id for award in policy.decisions} if policy else set()
     ballot_ids = set(policy.ballot if policy else ())
     # These sections are mappings by the id of an award or ballot.
@@ -269,9 +350,10 @@ def enact_proposal(actor: Actor, year: Year, confirmed: Review) -> None:
     """Put the proposal into force, if it still does what the head saw."""
     with writing(year):
         _check_current(year, confirmed.draft)
-        current = review(year, draft_of(year), confirmed.renames)
+        current = review(year, counting_from(year, draft_of(year), confirmed.draft.counts_from), confirmed.renames)
         if current.digest != confirmed.digest:
             raise RefusedError(_("Giao ước vừa được sửa. Xin mở lại trang."))
+        refuse_corrections(current.refused)
         _enact(actor, year, current)
 
 
@@ -286,6 +368,7 @@ def enact_targets(actor: Actor, year: Year, rules: Rules) -> None:
     if reviewed.effects.misfits:  # saved figures would be cleared, which an approval does not do unasked
         reasons = [f"{misfit.round}: {misfit.reason}" for misfit in reviewed.effects.misfits]
         raise RefusedError("\n".join([*reasons, _("Xóa số liệu ấy trên phiếu, rồi phê duyệt lại chỉ tiêu.")]))
+    refuse_corrections(reviewed.refused)
     # The targets are meant to change here, so that revokes nothing in their own round.
     moves = [move for move in reviewed.effects.moves if move.round.kind != Round.Kind.TARGETS]
     _enact(actor, year, evolve(reviewed, effects=Effects(misfits=[], moves=moves)))
@@ -332,6 +415,7 @@ def _enact(actor: Actor, year: Year, reviewed: Review) -> None:
         _rename_acts(year, renames)
     if reviewed.facts != entered_facts(year):
         Votes.objects.create(**stamp, year=year, facts=reviewed.facts, summary=_("Theo giao ước đã sửa"))
+    rounds.match_quarters(year, reviewed.draft.rules)
     accounts.match_units(year, reviewed.draft.rules.titles)
     _apply_effects(reviewed.effects, sheet, stamp)
 

@@ -14,17 +14,21 @@ from covenant_rules_server.errors import RefusedError
 from covenant_rules_server.models import Round, Votes
 from covenant_rules_server.services.acts import Actor, writing
 from covenant_rules_server.services.figures import overtaken
+from covenant_rules_server.state.closed_periods import corrections_by_facts, refuse_corrections
 from covenant_rules_server.state.differences import compare, titles_of
 from covenant_rules_server.state.overlaps import OverlapError, merge_section
 from covenant_rules_server.state.rules import MOVING_KEYS
 from covenant_rules_server.state.snapshots import Snapshot, Version
 
 
-def record_facts(actor: Actor, round_: Round, seen: Version, name: str, section: Any, *, below: str = "") -> bool:
+def record_facts(
+    actor: Actor, round_: Round, seen: Version, name: str, section: Any, *, below: str = "", corrects: bool = False
+) -> bool:
     """Save the edit of one section of the facts, such as the violations, and say whether that changed anything.
 
     The page showed the version *seen*, and the user turned its section *name* into *section*. What others have saved
     since then stays. For units that withdraw or are disqualified, *below* says whether those ranked under them move up.
+    Facts that change the classes of a published month or quarter are refused, unless the head *corrects* those.
     """
     with writing(round_.year):
         now = Snapshot.of(round_)
@@ -48,6 +52,8 @@ def record_facts(actor: Actor, round_: Round, seen: Version, name: str, section:
             facts[MOVING_KEYS[name]] = below
         checked_rules = now.rules.with_facts(facts)
         checked_rules.require_no_worse_than(now.rules_with_facts)
+        if not corrects:
+            refuse_corrections(list(corrections_by_facts(now, checked_rules)))
         titles = titles_of(now.rules_with_facts) | titles_of(checked_rules)
         differences = compare(saved, merged, f"awards.facts.{name}", titles)
         summary = "\n".join(f"{change.place}: {change.old} → {change.new}" for change in differences)

@@ -32,3 +32,20 @@ def add_rounds(year: Year, rules: Rules, kinds: Iterable[str]) -> None:
             titles = {"title": period.title.vi, "english_title": period.title.en}
             fields = {**titles, "position": position, "opens": period.valid.first, "part_of": final}
             year.rounds.get_or_create(kind=kind, period=period.id, defaults=fields)
+        match_quarters(year, rules)
+
+
+def match_quarters(year: Year, rules: Rules) -> None:
+    """Give each quarter or half-year that has classes a round after its last month. An unused one without them goes."""
+    period_ids = rules.bloc.covenant.period_ids
+    months = {round_.period: round_ for round_ in year.rounds.filter(kind=Round.Kind.PERIOD, period__in=period_ids)}
+    quarters = [term for term in rules.terms if len(term.periods) > 1 and months.keys() >= set(term.periods)]
+    for term in quarters:
+        last_month = months[term.periods[-1]]
+        titles = {"title": term.title.vi, "english_title": term.title.en}
+        fields = {**titles, "position": last_month.position, "part_of": last_month.part_of}
+        year.rounds.get_or_create(kind=Round.Kind.PERIOD, period=term.name, defaults=fields)
+    in_use = [*months, *(term.name for term in quarters)]
+    for round_ in year.rounds.filter(kind=Round.Kind.PERIOD).exclude(period__in=in_use):
+        if round_.is_removable:
+            round_.delete()

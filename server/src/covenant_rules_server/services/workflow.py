@@ -67,6 +67,8 @@ def approve(actor: Actor, round_: Round, units: Collection[str], seen: Version) 
     problems = []
     with writing(round_.year):
         now = Snapshot.of(round_)
+        if not now.has_forms:
+            raise RefusedError(_("Phiếu được phê duyệt ở đợt của từng tháng."))
         submitted_on = {}  # the units to approve, each with the day on which it handed in, or else today
         for unit, progress in progress_of_all(now).items():
             if unit not in units or progress.status == Status.APPROVED:

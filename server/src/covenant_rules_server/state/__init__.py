@@ -14,6 +14,7 @@ Start at `snapshots.py`. A *snapshot* is a round at one moment: the texts that `
 - A new edition: `differences.py` compares the texts, `meanings.py` and `renames.py` pair their ids, and `effects.py`
   finds what would change. `target_values.py`, `kept_targets.py` and `references.py` keep targets and conditions.
   `removals.py` names what the edition would remove, and `mergers.py` what a merger moves and its undoing restores.
+  `closed_periods.py` guards published months. `dated_tables.py` and `dated_lists.py` let an edit count from a period.
 - Other years: `sources.py`, `failed_records.py` and `unranked.py`.
 
 An *act* is something stored, such as a figure or a signature. Acts are only added, so a greater `pk` is a later one.
@@ -21,9 +22,10 @@ The rules of a year are four texts or *parts*: the covenant, registrations, awar
 edition of them is a *sheet*. A *link* takes figures, units or groups from a *source*, another bloc-year's record.
 
 The *rounds* follow each other: the targets, then the months or a mid-year review, and last the year-end. A month is
-`part_of` the year-end, which is the *holder* of its figures; any other round holds its own. In each round a unit
-reports at the stage `SELF`, *jurors* (other units) give it *marks*, an appraiser decides over that at `FINAL`, and
-the head approves. A *group* of answers is scored as one: those of a unit and of the units that were merged into it.
+`part_of` the year-end, which is the *holder* of its figures; any other round holds its own. A quarter of months has a
+round without forms, if it gives classes. In each other round a unit reports at the stage `SELF`, *jurors* (other units)
+give it *marks*, an appraiser decides over that at `FINAL`, and the head approves. A *group* of answers is scored as
+one: those of a unit and of the units that were merged into it.
 
 Each row of a form is named by a *key*, such as `late@t3` or `points:1.2`; its *stem* is the key without the period.
 A *spare* row is shown only once it has an answer. A target that the covenant leaves open has the key

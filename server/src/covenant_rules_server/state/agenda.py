@@ -134,6 +134,8 @@ class _RoundAgenda:
     is_due: bool
 
     def todos(self) -> Iterator[Todo]:
+        if not self.snapshot.has_forms:  # the work on a quarter's forms is done in its months
+            return self._as_office()
         return chain(self._as_unit(), self._as_juror(), self._as_appraiser(), self._as_head(), self._as_office())
 
     def wait(self) -> Wait:
@@ -276,7 +278,7 @@ class _RoundAgenda:
         if self.access.is_head and unconfirmed_sources(round_.year, snapshot.rules):
             yield Todo(Action.RENEW_SOURCES, round_)
         if self.access.is_head:
-            yield Todo(Action.PUBLISH, round_)
+            yield Todo(Action.PUBLISH, round_, count=len(results.without_class(snapshot)))
 
 
 def next_todo(access: Access, year: Year) -> Todo:

@@ -56,15 +56,6 @@ def misfitting_sources(
     return {name: FailedRecord.of(name, record, reason) for name, record in records.items() if name in names}
 
 
-def is_intact(record: bytes) -> bool:
-    """Say whether a record is as it was written, so that another can continue it."""
-    try:
-        cr.verify(record)
-    except cr.CovenantError as error:
-        return NOT_INTACT.isdisjoint(problem.code for problem in error.diagnostics)
-    return True
-
-
 def load_without(
     failed: Mapping[str, FailedRecord], parts: Mapping[str, Any], sources: Mapping[str, cr.Standings]
 ) -> tuple[cr.Bloc, dict[str, model.Link]]:

@@ -9,6 +9,7 @@ from __future__ import annotations
 import re
 from collections import defaultdict
 from collections.abc import Mapping
+from datetime import date
 from hashlib import blake2s
 
 import covenant_rules as cr
@@ -34,6 +35,7 @@ class Meaning:
         place: the titles above it, from the nearest heading up to the content.
         line: the effect and the title of its line. Like *place*, it only tells rows apart that are alike in the rest.
         has_namesake: whether a row that reads alike stands in another place.
+        since: the first day of its criterion, if that has one. It tells a copy from the criterion that it follows.
     """
 
     title: cr.Text
@@ -42,6 +44,7 @@ class Meaning:
     place: tuple[str, ...] = ()
     line: tuple[str, ...] = ()
     has_namesake: bool = False
+    since: str = ""
 
     @property
     def label(self) -> cr.Text:
@@ -132,6 +135,9 @@ def meanings(rules: Rules) -> Mapping[str, Meaning]:
     for target in _shared_targets(rules):
         title = TARGET_OF.filled(target.unit_hint)
         by_key[target.key] = evolve(by_key[target.key], title=title, counted_in=_counted_in(target.quantity, title))
+    for stem, meaning in by_key.items():
+        if since := outline.first_days.get(Key.parse(stem).name):
+            by_key[stem] = evolve(meaning, since=str(since))
     return _with_namesakes(by_key)
 
 
@@ -145,6 +151,7 @@ class _Outline:
     line_owners: dict[str, list[cr.Text]] = field(factory=dict)
     measure_places: dict[str, tuple[str, ...]] = field(factory=dict)
     measure_owners: dict[str, list[cr.Text]] = field(factory=dict)
+    first_days: dict[str, date | None] = field(factory=dict)
 
     @classmethod
     def of(cls, covenant: cr.Covenant) -> _Outline:
@@ -153,11 +160,14 @@ class _Outline:
             for criterion in content.criteria:
                 place = (*(heading.title.vi for heading in reversed(criterion.headings)), content.title.vi)
                 outline.criterion_places[criterion.id] = place
+                outline.first_days[criterion.id] = criterion.valid.first
                 for line in criterion.lines:
+                    outline.first_days.setdefault(line.id, criterion.valid.first)
                     outline.line_places[line.id] = place
                     outline.line_names[line.id] = (line.effect, line.title.vi)
                     outline.line_owners.setdefault(line.id, []).append(criterion.title)
                     for measure in line.measures:
+                        outline.first_days.setdefault(measure, criterion.valid.first)
                         outline.measure_places[measure] = place
                         outline.measure_owners.setdefault(measure, []).append(criterion.title)
         return outline
@@ -206,7 +216,7 @@ def _descriptions(by_key: Mapping[str, Meaning]) -> dict[str, list[tuple[str, ..
     """
     descriptions: dict[str, list[tuple[str, ...]]] = {}
     for key, meaning in by_key.items():
-        kind = " ".join([*sort_of(key), *meaning.counted_in])
+        kind = " ".join([*sort_of(key), *meaning.counted_in, meaning.since])
         details = (*meaning.line, *meaning.place)
         descriptions[key] = []
         for owner in [title.vi for title in meaning.owners] or [""]:

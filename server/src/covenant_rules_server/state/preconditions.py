@@ -13,8 +13,8 @@ from django.utils.translation import gettext as _
 from covenant_rules_server.models import Round, Year
 from covenant_rules_server.state.answers import FINAL
 from covenant_rules_server.state.facts import HEADS, HEADS_BY_CLASS
-from covenant_rules_server.state.publications import publication_in_force
-from covenant_rules_server.state.rules import Rules
+from covenant_rules_server.state.publications import age_of, publication_in_force, publications_of_periods
+from covenant_rules_server.state.rules import Rules, periods_in
 from covenant_rules_server.state.snapshots import Snapshot
 from covenant_rules_server.state.sources import outdated_sources
 from covenant_rules_server.wording import spoken
@@ -68,12 +68,29 @@ def unconfirmed_sources(year: Year, rules: Rules) -> dict[str, str]:
     return labels
 
 
+def outdated_parts(snapshot: Snapshot) -> list[Round]:
+    """Return the months and quarters inside a round whose publications no longer hold."""
+    if snapshot.round.kind != Round.Kind.FINAL and not snapshot.periods:
+        return []
+    outdated = []
+    for publication in publications_of_periods(snapshot.round.year):
+        is_inside = not snapshot.periods or set(periods_in(snapshot.rules, publication.round.period)) < set(
+            snapshot.periods
+        )
+        if is_inside and age_of(publication):
+            outdated.append(publication.round)
+    return outdated
+
+
 def unmet_preconditions(snapshot: Snapshot) -> Iterator[str]:
     """Yield a sentence for each thing that the office has yet to say."""
     rules = snapshot.rules
     if leaders := leaders_without_staff(rules):
         message = _("Chưa ghi cấp dưới của: {}. Ở “Thiết lập”, bấm “Cấp dưới” cạnh tên từng người.")
         yield message.format("; ".join(spoken(rules.titles[leader]) for leader in leaders))
+    if outdated := outdated_parts(snapshot):
+        message = _("{} có thay đổi sau lần công bố. Hãy công bố lại kỳ ấy trước.")
+        yield message.format("; ".join(map(str, outdated)))
     if lacks_head(snapshot):
         yield _("Chưa ghi ai là người đứng đầu. Ghi ở “Vi phạm, dữ kiện”, mục “Nhóm”.")
     if sources := unconfirmed_sources(snapshot.round.year, rules):

@@ -14,7 +14,7 @@ from covenant_rules_server.errors import RefusedError
 from covenant_rules_server.models import Publication, Round
 from covenant_rules_server.state import results
 from covenant_rules_server.state.caching import MAX_YEARS, cached
-from covenant_rules_server.state.publications import publication_in_force
+from covenant_rules_server.state.publications import is_as_published, publication_in_force, rescored_publication
 from covenant_rules_server.state.reports import IN_NARROW_GAP, stored_reading
 from covenant_rules_server.state.snapshots import Snapshot
 from covenant_rules_server.state.sources import failures
@@ -39,11 +39,10 @@ def refused_forms(snapshot: Snapshot) -> list[str]:
 @cached(MAX_YEARS)
 def refused_decisions(snapshot: Snapshot) -> tuple[cr.Diagnostic, ...]:
     """Return why violations, ballots or decisions of the meeting are refused, which only the results show."""
-    policy = snapshot.rules_with_facts.bloc.awards
-    kind = snapshot.round.kind
-    has_decisions = policy and kind == Round.Kind.FINAL and (policy.year.ballots or policy.year.decided)
-    has_violations = policy and kind != Round.Kind.TARGETS and policy.year.violations
-    if has_decisions or has_violations:
+    policy = snapshot.policy
+    # The year rests on the classes of its months, so their decisions can be refused here too.
+    policies = [policy, *(term.policy for term in policy.terms)] if policy else []
+    if any(each.year.ballots or each.year.decided or each.year.violations for each in policies):
         try:
             cr.conclude(results.standings(snapshot))
         except cr.SpecError as error:
@@ -62,9 +61,9 @@ def publication_until_mended(snapshot: Snapshot) -> Publication | None:
         return None
     if rules.failed or rules.lacks_awards or refused_decisions(snapshot):  # no paper can be written then
         return None
-    if results.is_as_published(snapshot):
+    if is_as_published(snapshot):
         return publication_in_force(snapshot.round)
-    return results.rescored_publication(snapshot)
+    return rescored_publication(snapshot)
 
 
 def withholds_points(snapshot: Snapshot, unit: str) -> bool:

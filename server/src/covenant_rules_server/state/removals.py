@@ -43,7 +43,14 @@ def _lost_rows(old: Rules, new: Rules, renames: Renames) -> Iterator[Difference]
 def _identity(row: Mapping[str, Any], renames: Renames) -> Any:
     if "person" in row:
         return row["person"]
-    return as_compared({column: renames.unit(value) if column == "unit" else value for column, value in row.items()})
+    # A violation that only gets its period is not lost.
+    return as_compared(
+        {
+            column: renames.unit(value) if column == "unit" else value
+            for column, value in row.items()
+            if column != "period"
+        }
+    )
 
 
 def _lost_votes(old: Rules, new: Rules, renames: Renames) -> Iterator[Difference]:

@@ -25,6 +25,7 @@ from covenant_rules_server.state.target_values import left_behind, target_column
 class Renames:
     """New ids by old ones, of units and of keys without their period. What is given up gets a `RETIRED` id.
 
+    A key with a period, such as `2@t3`, is renamed in that period alone: a copy of its criterion takes it over.
     The *confirmed* keys were in doubt, and stay as they are; they are not stored.
     """
 
@@ -39,7 +40,7 @@ class Renames:
     def key(self, key: str) -> str:
         """Return the new key of a figure."""
         stem, period = split_period(key)
-        return in_period(self.keys.get(stem, stem), period)
+        return self.keys.get(key) or in_period(self.keys.get(stem, stem), period)
 
     def between(self, old: Rules, new: Rules) -> dict[str, str]:
         """Return the new key of each old one: as the titles pair them, unless these renames say otherwise."""
@@ -51,6 +52,8 @@ class Renames:
 
     def answers(self, answers: Answers) -> Answers:
         """Return the figures of a unit under their new ids, without those that are given up."""
+        if not self.units and not self.keys:  # answers are compared by identity, so their scores stay cached
+            return answers
 
         def renamed(stage: Mapping[str, Answer]) -> dict[str, Answer]:
             return {self.key(key): answer for key, answer in stage.items() if not self.key(key).startswith(RETIRED)}

@@ -2,6 +2,8 @@
 
 from __future__ import annotations
 
+from itertools import takewhile
+
 from django.db.models import QuerySet
 from django.utils.timezone import localdate
 
@@ -9,7 +11,7 @@ from covenant_rules_server.models import Round, Sheet, Signature, Year
 from covenant_rules_server.state.gaps import is_undetermined, missing_periods
 from covenant_rules_server.state.permissions import Access
 from covenant_rules_server.state.progress import participants, progress_of_all
-from covenant_rules_server.state.publications import has_current_publication, publication_in_force
+from covenant_rules_server.state.publications import age_of, has_current_publication, publication_in_force
 from covenant_rules_server.state.snapshots import Snapshot
 from covenant_rules_server.state.targets import asks_for_targets, lacks_targets
 
@@ -41,18 +43,21 @@ def rounds_under_way(access: Access, due: Round) -> list[Round]:
     """Return the rounds that still need work, in their order, ending with the *due* one.
 
     An earlier round is among them if the due round lacks its targets or figures, or if it was begun and is not
-    closed by a publication.
+    closed by a publication. A round whose periods get classes has begun once it has opened.
     """
     year = due.year
-    earlier = [round_ for round_ in year.rounds.filter(position__lt=due.position) if round_.has_opened]
+    earlier = [round_ for round_ in takewhile(lambda round_: round_ != due, year.rounds.all()) if round_.has_opened]
     if not earlier:
         return [due]
     signatures = Signature.objects.filter(round__year=year)
     signed_rounds = set(signatures.order_by().values_list("round", flat=True).distinct())
-    needed = _needed_rounds(access, Snapshot.of(due), earlier)
+    now = Snapshot.of(due)
+    needed = _needed_rounds(access, now, earlier)
+    classed = {name for term in now.rules.terms for name in (term.name, *term.periods)}
     rounds = []
     for round_ in earlier:
         is_begun = round_.pk in signed_rounds or round_.due is not None  # setting a last day begins it too
+        is_begun |= round_.period in classed
         if round_ in needed or (is_begun and not _is_closed(round_)):
             rounds.append(round_)
     return [*rounds, due]
@@ -76,12 +81,14 @@ def _needed_rounds(access: Access, due: Snapshot, earlier: list[Round]) -> list[
 
 
 def _is_closed(round_: Round) -> bool:
-    """Say whether a round is published, and nobody has signed anything in it since."""
+    """Say whether a round is published, and needs no correction: nobody has signed in it since, and it holds."""
     publication = publication_in_force(round_)
     if publication is None:
         return False
     last_signature = Signature.objects.filter(round=round_).last()
-    return last_signature is None or last_signature.at <= publication.at
+    if last_signature and last_signature.at > publication.at:
+        return False
+    return not (round_.period and age_of(publication))  # the year-end waits for an outdated month
 
 
 def _came_too_late(midyear: Round) -> bool:

@@ -2,10 +2,11 @@
 
 from __future__ import annotations
 
+from collections import defaultdict
 from collections.abc import Mapping
 from datetime import datetime
 from functools import cached_property
-from typing import NamedTuple
+from typing import Any, NamedTuple
 
 from attrs import evolve, frozen
 from django.db.models import Max, QuerySet
@@ -15,7 +16,7 @@ from covenant_rules_server.state.answers import FINAL, SELF, Answer, Answers
 from covenant_rules_server.state.caching import MAX_UNITS, MAX_YEARS, cached
 from covenant_rules_server.state.keys import RETIRED, period_of
 from covenant_rules_server.state.outdated_targets import without_outdated
-from covenant_rules_server.state.rules import Rules, rules_of_round, stored_rules
+from covenant_rules_server.state.rules import Rules, periods_in, policy_of, rules_of_round, stored_rules
 
 CHECKPOINT = 256  # the latest figure of each unit is searched anew only among so many figures
 
@@ -68,6 +69,32 @@ class Snapshot:
         """The rules with the ballots and violations that were entered, for classes and awards."""
         return stored_rules(self.cache_key, self.version.sheet, self.version.votes)
 
+    @cached_property
+    def periods(self) -> tuple[str, ...]:
+        """The ids of the round's periods: one for a month, three for a quarter of months, and none for other rounds."""
+        return periods_in(self.rules, self.round.period)
+
+    @property
+    def has_forms(self) -> bool:
+        """Whether units report in this round. A quarter of months only decides on the forms of its months."""
+        return self.periods in ((), (self.round.period,))
+
+    @cached_property
+    def months(self) -> list[Snapshot]:
+        """The same moment of the rounds that hold the forms of a quarter."""
+        rounds = self.round.year.rounds.filter(period__in=self.periods)
+        return [self.of_round(month) for month in rounds]
+
+    @property
+    def policy(self) -> Any:
+        """The rules of classes and awards, with their facts, that the round decides; None if it decides none."""
+        rules = self.rules_with_facts
+        if self.round.kind in (Round.Kind.TARGETS, Round.Kind.MIDYEAR):
+            return None
+        if self.periods:
+            return policy_of(rules, self.periods)
+        return rules.bloc.awards
+
     @property
     def is_six_months(self) -> bool:
         """Whether the round covers the first six months of a year; a themed movement has its own calendar."""
@@ -80,9 +107,9 @@ class Snapshot:
     @cached_property
     def hidden_periods(self) -> Mapping[str, frozenset[str]]:
         """The periods of each unit whose figures this round leaves out."""
-        period = self.round.period
-        if period:  # a month's round reads its own figures, and those without a period ("")
-            return {draft.unit: frozenset(("", period)) for draft in self.hidden if period in draft.periods}
+        if self.periods:  # a month's round reads its own figures, and those without a period ("")
+            hidden = {draft.unit: draft.periods.intersection(self.periods) for draft in self.hidden}
+            return {unit: periods | {""} for unit, periods in hidden.items() if periods}
         return {draft.unit: draft.periods for draft in self.hidden}
 
     @cached_property
@@ -99,7 +126,13 @@ class Snapshot:
     def answers(self, unit: str) -> Answers:
         """Return the figures of *unit*; in the round of a period, none of other periods or of the year-end form."""
         last = self._last_figures.get(unit, 0)
-        answers = _answers(self.rules, self.round.holder_id, self.round.period, unit, last)
+        answers = _answers(
+            _naming(self.cache_key, self.round.year_id, self.version.sheet),
+            self.round.holder_id,
+            self.periods,
+            unit,
+            last,
+        )
         # A typed target no longer counts once a later edition has set another.
         if self.round.kind == Round.Kind.TARGETS and last and unit in self.rules.registrations:
             answers = without_outdated(self.cache_key, self.round, self.version.sheet, answers)
@@ -144,22 +177,47 @@ def _last_figures(rules: Rules, holder: int, until: int) -> Mapping[str, int]:
     return {**_last_figures(rules, holder, checkpoint), **dict(recent)}
 
 
-@cached(MAX_UNITS)
-def _answers(rules: Rules, holder: int, period: str, unit: str, until: int) -> Answers:
-    """Read the latest answer in each row of a unit's form, from the figures up to the id *until*.
+@cached(4 * MAX_YEARS)
+def _naming(cache_key: str, year: int, sheet: int) -> tuple[str, int]:
+    """Return a key for caches of figures. It changes with a restore, and with each edition that renames some."""
+    sheets = Sheet.objects.filter(year=year, pk__lte=sheet).values_list("pk", "renames")
+    return cache_key, max((pk for pk, renames in sheets if renames), default=0)
 
-    A month (*period*) gets its own figures, and those without a period that are not for the year-end alone.
-    Figures of a measure that was given up (`RETIRED`) are skipped. *rules* is only there for the cache's key,
-    since a new edition may rename the figures.
-    """
+
+class _Row(NamedTuple):
+    pk: int
+    stage: str
+    key: str
+    value: str
+    note: str
+    at: datetime
+    year_end_only: bool
+
+
+@cached(MAX_UNITS)
+def _rows_by_period(_naming: tuple[str, int], holder: int, unit: str, until: int) -> dict[str, list[_Row]]:
+    """Read a unit's figures up to the id *until*, without those of a measure that was given up (`RETIRED`)."""
     figures = Figure.objects.filter(round=holder, unit=unit, pk__lte=until)
-    if period:
-        figures = figures.filter(year_end_only=False)
+    by_period = defaultdict(list)
+    for row in map(_Row._make, figures.values_list("pk", "stage", "measure", "value", "note", "at", "year_end_only")):
+        if not row.key.startswith(RETIRED):
+            by_period[period_of(row.key)].append(row)
+    return dict(by_period)
+
+
+@cached(MAX_UNITS)
+def _answers(naming: tuple[str, int], holder: int, periods: tuple[str, ...], unit: str, until: int) -> Answers:
+    """Return the latest answer in each row of a unit's form, from the figures up to the id *until*.
+
+    A month or quarter gets the figures of its *periods*, and those without a period that count in every month.
+    """
+    by_period = _rows_by_period(naming, holder, unit, until)
+    rows = (row for period in (("", *periods) if periods else by_period) for row in by_period.get(period, ()))
     stages: dict[str, dict[str, Answer]] = {SELF: {}, FINAL: {}}
     batches: dict[datetime, int] = {}  # the figures of one save share their time
-    for stage, key, value, note, pk, at in figures.values_list("stage", "measure", "value", "note", "pk", "at"):
-        if not key.startswith(RETIRED) and (not period or period_of(key) in ("", period)):
-            stages[stage][key] = Answer(value, note, pk, batches.setdefault(at, pk))
+    for row in sorted(rows):
+        if not (periods and row.year_end_only):
+            stages[row.stage][row.key] = Answer(row.value, row.note, row.pk, batches.setdefault(row.at, row.pk))
     return Answers(unit, stages[SELF], stages[FINAL])
 
 

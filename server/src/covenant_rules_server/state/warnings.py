@@ -39,15 +39,15 @@ def of_round(snapshot: Snapshot) -> list[cr.Diagnostic]:
 @cached(MAX_YEARS)
 def of_outcome(snapshot: Snapshot) -> tuple[cr.Diagnostic, ...]:
     """Return the warnings about the classes and awards that would be published."""
-    policy = snapshot.rules_with_facts.bloc.awards
-    if snapshot.round.kind != Round.Kind.FINAL or policy is None:
+    policy = snapshot.policy
+    if policy is None:
         return ()
     # Until some rank or decision is known, this is skipped: units still report then, and each of their saves
     # would make the next page score the whole bloc.
     has_stated_decisions = bool(policy.year.decided)
     if not has_stated_decisions and not any(position.rank for position in results.positions(snapshot).values()):
         return ()
-    return results.decide(results.standings(snapshot)).warnings
+    return results.conclusions_of(snapshot).warnings
 
 
 def of_form(snapshot: Snapshot, unit: str) -> list[cr.Diagnostic]:

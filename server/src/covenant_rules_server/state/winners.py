@@ -7,7 +7,6 @@ from collections import defaultdict
 import covenant_rules as cr
 from attrs import frozen
 
-from covenant_rules_server.models import Round
 from covenant_rules_server.state import results
 from covenant_rules_server.state.caching import MAX_YEARS, cached
 from covenant_rules_server.state.facts import candidates
@@ -39,9 +38,9 @@ def has_counted_ballots(snapshot: Snapshot) -> bool:
 def winners_of(snapshot: Snapshot) -> list[Winners]:
     """Return the awards and offices that a publication would give, in the order of the rules."""
     rules = snapshot.rules_with_facts
-    if snapshot.round.kind != Round.Kind.FINAL or not rules.bloc.awards:
+    if not snapshot.policy:
         return []
-    conclusions = results.decide(results.standings(snapshot))
+    conclusions = results.conclusions_of(snapshot)
     titles = candidates(rules)
     names = defaultdict(list)
     for grant in conclusions.awards:

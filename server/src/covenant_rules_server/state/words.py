@@ -1,8 +1,9 @@
-"""Which words the pages and the log of a year use."""
+"""Which words the pages, the papers and the log of a year use."""
 
 from __future__ import annotations
 
 from contextlib import AbstractContextManager
+from typing import Any
 
 from django.utils import translation
 
@@ -16,3 +17,8 @@ def words_of(year: Year) -> AbstractContextManager[None]:
     `xp` is a region for private use; its catalogues hold only the sentences that differ.
     """
     return translation.override(f"{language()}-xp" if year.rates_persons else language())
+
+
+def office_of(year: Year) -> dict[str, Any] | None:
+    """Return the heading and the signers of a year's papers, which speak of people where it rates persons."""
+    return {"kind": "staff", **year.office} if year.rates_persons else year.office or None

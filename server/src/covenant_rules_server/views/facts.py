@@ -13,9 +13,11 @@ from django.utils.translation import gettext as _
 from covenant_rules_server.advice import explain
 from covenant_rules_server.forms.facts import BallotsForm, FactForm
 from covenant_rules_server.services.facts import record_facts
+from covenant_rules_server.state.closed_periods import first_open_period
 from covenant_rules_server.state.facts import TABLES, idle_sections
 from covenant_rules_server.state.overlaps import BALLOTS
 from covenant_rules_server.state.preconditions import lacks_head
+from covenant_rules_server.state.publications import publications_of_periods
 from covenant_rules_server.state.refusals import refused_decisions
 from covenant_rules_server.state.rules import Rules
 from covenant_rules_server.state.snapshots import Snapshot
@@ -62,14 +64,18 @@ def facts(request: Request) -> HttpResponse:
         raise Http404
     removed = request.POST.get("remove")  # the position of the row whose button was pressed
     typed = None if removed else posted(request)  # removing a row must not check the empty fields for a new one
+    now = Snapshot.of(request.round)
+    counts_from = now.periods[0] if now.periods else first_open_period(request.round.year, now.rules)
+    may_correct = request.access.is_head and bool(now.rules.terms and publications_of_periods(request.round.year))
     if request.method == "POST":
         seen = seen_version(request)
-        sent = FactForm(typed, Snapshot.of(request.round).rules_as_seen(seen), name)
+        sent = FactForm(typed, now.rules_as_seen(seen), name, now.periods, counts_from)
         # Facts are stored with the classes and awards, so a year without those takes none.
         if sent.rules.bloc.awards and (removed or sent.is_valid()):
             with shown_as_message(request):
                 section = sent.without_row(removed) if removed else sent.with_new_row()
-                record_facts(actor(request), request.round, seen, name, section, below=sent.below())
+                corrects = may_correct and "corrects" in request.POST
+                record_facts(actor(request), request.round, seen, name, section, below=sent.below(), corrects=corrects)
                 messages.success(request, _("Đã lưu."))
                 return redirect(request.get_full_path())
 
@@ -79,9 +85,10 @@ def facts(request: Request) -> HttpResponse:
     menu = _menu(rules, open_section=name)
     of_awards = (warning for warning in rules.bloc.warnings if warning.span and warning.span.file == "awards")
     context = {
-        "form": FactForm(typed, rules, name) if rules.bloc.awards else None,
+        "form": FactForm(typed, rules, name, now.periods) if rules.bloc.awards else None,
         "version": snapshot.version,
         "sections": menu,
+        "may_correct": may_correct,
         "lacks_head": name == "groups" and lacks_head(snapshot),
         "warnings": explain([*_refusals(snapshot), *of_outcome(snapshot), *of_awards], names=rules.names),
     }

@@ -11,7 +11,7 @@ from django.utils.translation import gettext_lazy as _
 from covenant_rules_server.models import Round, Signature, Year
 from covenant_rules_server.state.agenda import Action, Todo, next_todo
 from covenant_rules_server.state.permissions import Access
-from covenant_rules_server.state.results import awaiting_facts
+from covenant_rules_server.state.results import awaiting_facts, without_class
 from covenant_rules_server.state.snapshots import Snapshot
 from covenant_rules_server.wording import spoken
 
@@ -67,6 +67,9 @@ def prompt_for(access: Access, year: Year) -> Prompt:
         return Prompt(todo.round, " ".join(_waits(todo)) or str(_("Hiện bạn không có việc gì phải làm.")))
     text, route = LINKS[todo.action]
     name = ""
+    if todo.action == Action.PUBLISH and todo.count:
+        text = _("Xem vì sao chưa có xếp loại của {name}, rồi mới công bố")
+        name = _names(todo.round, without_class(Snapshot.of(todo.round)))
     if todo.action in (Action.NAME_STAFF, Action.STATE_FACTS):  # these sentences name whom they are about
         snapshot = Snapshot.of(todo.round)
         name = spoken(snapshot.rules_with_facts.names.get(todo.unit, todo.unit))

@@ -10,13 +10,22 @@ from django.http.response import HttpResponseBase
 from django.shortcuts import render
 from django.utils.translation import gettext as _
 
+ACCOUNT = "giai-trinh-"  # begins the name of a person's account
 PRESSED = "pressed"  # in the links that lead to a paper; the page of warnings links to it without
 
 
-def paper_response(request: HttpRequest, name: str, paper: bytes, warnings: Sequence[str]) -> HttpResponseBase:
+def file_name(name: str, period: str) -> str:
+    """Return the name under which a paper is saved, such as `bien-ban-t1.docx`, so that February's replaces none."""
+    stem, dot, suffix = name.rpartition(".")
+    return f"{stem}-{period}{dot}{suffix}" if period else name
+
+
+def paper_response(
+    request: HttpRequest, name: str, paper: bytes, warnings: Sequence[str], period: str = ""
+) -> HttpResponseBase:
     """Give a paper, or first a page with its *warnings* to somebody who followed a link."""
     if not warnings or PRESSED not in request.GET:
-        return FileResponse(BytesIO(paper), as_attachment=True, filename=name)
+        return FileResponse(BytesIO(paper), as_attachment=True, filename=file_name(name, period))
     return render(request, "paper_warnings.html", {"name": name, "warnings": warnings})
 
 

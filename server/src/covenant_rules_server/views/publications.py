@@ -26,19 +26,21 @@ from covenant_rules_server.models import Audience, Publication, Round, Year
 from covenant_rules_server.services import publishing
 from covenant_rules_server.state import results
 from covenant_rules_server.state.permissions import Access
-from covenant_rules_server.state.publications import age_of, publication_in_force
+from covenant_rules_server.state.publications import age_of, is_as_published, publication_in_force
 from covenant_rules_server.state.refusals import check_results
 from covenant_rules_server.state.snapshots import Snapshot
-from covenant_rules_server.state.words import words_of
+from covenant_rules_server.state.words import office_of, words_of
 from covenant_rules_server.views.confirmations import QUESTION, is_first_press
 from covenant_rules_server.views.errors import shown_as_message
 from covenant_rules_server.views.guards import Request, actor, for_head, for_overseers, seen_version
 from covenant_rules_server.views.notices import published_warnings
+from covenant_rules_server.views.paper_warnings import ACCOUNT, file_name
 from covenant_rules_server.views.published_changes import changed_results
 from covenant_rules_server.wording import language, printed_number, spoken
 
 PER_PAGE = 30
 INDENT = 4  # spaces for each level, as in the text of an account
+FORM_02 = "mau-02-"
 FILE_NAMES = {"minutes": "bien-ban.docx", "record": "record.json"}
 
 
@@ -58,7 +60,7 @@ def publish(request: Request) -> HttpResponse:
     seen = seen_version(request)
     # With `?ask`, the round's page shows what is open, or that nothing is new, and asks for a second press.
     now = Snapshot.of(request.round)
-    if is_first_press(request) and (results.is_incomplete(now) or results.is_as_published(now)):
+    if is_first_press(request) and (results.is_incomplete(now) or is_as_published(now)):
         return redirect(f"{reverse('home', args=[request.round.pk])}?{QUESTION}=#publish")
     with shown_as_message(request):
         return redirect("summary", publishing.publish(actor(request), request.round, seen).pk)
@@ -127,19 +129,14 @@ def details(request: HttpRequest, number: int, document: str) -> HttpResponseBas
     content = bytes(getattr(publication, document))
     if document == "page":
         return HttpResponse(content)
-    return FileResponse(BytesIO(content), as_attachment=True, filename=FILE_NAMES[document])
+    return FileResponse(
+        BytesIO(content), as_attachment=True, filename=file_name(FILE_NAMES[document], publication.round.period)
+    )
 
 
 def account(request: Request, number: int, unit: str) -> HttpResponse:
     """Explain the published points, class and awards of one unit, which reads its own whatever its peers may see."""
-    publication = get_object_or_404(_publications(), pk=number)
-    access = Access.of(request.user, publication.round.year)
-    # The account gives figures away, so it is for those who may read all details, and for the unit's own people.
-    if not (access.reads_details(publication) or (access.is_insider(unit) and access.reads_summary(publication))):
-        raise PermissionDenied
-    result = next((row for row in results.summary_of(publication) if row["unit"] == unit), None)
-    if result is None:
-        raise Http404
+    publication, access, result = _published_result(request, number, unit)
     standings = results.published_standings(publication)
     is_six_months = publication.round.kind == Round.Kind.MIDYEAR and not standings.covenant.themed
     is_open_june = is_six_months and standings[unit].card.total.exact is None
@@ -159,6 +156,40 @@ def account(request: Request, number: int, unit: str) -> HttpResponse:
         **_age_context(access, publication),
     }
     return render(request, "account.html", context)
+
+
+def paper(request: Request, number: int, unit: str) -> HttpResponseBase:
+    """Give a rated person's published result as a Word paper, with the class and its reason."""
+    publication, _access, _result = _published_result(request, number, unit)
+    year = publication.round.year
+    standings = results.published_standings(publication)
+    papers = cr.papers(standings, office=office_of(year), language=language(), warnings=[])
+    # Under Decree 335, form 02 is the paper of the year.
+    names = [name for name in papers if name.startswith(ACCOUNT)] or [
+        name for name in papers if name.startswith(FORM_02)
+    ]
+    if not names:  # the year rates units
+        raise Http404
+    # The library may spell an id otherwise in a file's name, but keeps the order of the registrations.
+    listed = {result.unit for result in results.listed(standings)}
+    people = [person.unit for person in standings.bloc.registrations if person.unit in listed]
+    name = dict(zip(people, names, strict=False)).get(unit)
+    if name is None:
+        raise Http404
+    return FileResponse(BytesIO(papers[name]), as_attachment=True, filename=file_name(name, publication.round.period))
+
+
+def _published_result(request: Request, number: int, unit: str) -> tuple[Publication, Access, dict[str, Any]]:
+    """Return a publication, the reader's access, and the row of a unit whose account the reader may have."""
+    publication = get_object_or_404(_publications(), pk=number)
+    access = Access.of(request.user, publication.round.year)
+    # The account gives figures away, so it is for those who may read all details, and for the unit's own people.
+    if not (access.reads_details(publication) or (access.is_insider(unit) and access.reads_summary(publication))):
+        raise PermissionDenied
+    result = next((row for row in results.summary_of(publication) if row["unit"] == unit), None)
+    if result is None:
+        raise Http404
+    return publication, access, result
 
 
 def _age_context(access: Access, publication: Publication) -> dict[str, Any]:

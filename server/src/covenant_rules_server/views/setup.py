@@ -10,18 +10,20 @@ from __future__ import annotations
 from collections.abc import Callable, Iterator
 from http import HTTPStatus
 from typing import Any
+from urllib.parse import urlencode
 
 from django.contrib import messages
 from django.core.exceptions import NON_FIELD_ERRORS
 from django.http import HttpResponse
 from django.http.response import HttpResponseBase
 from django.shortcuts import redirect, render
+from django.urls import reverse
 from django.utils.translation import gettext as _
 from django.views.decorators.http import require_POST
 
 from covenant_rules_server.advice import explain, explain_cause
 from covenant_rules_server.forms.assigned_target import proposed_target
-from covenant_rules_server.forms.drafts import OUTDATED, DraftForm, RenamesForm, TextsForm, outline
+from covenant_rules_server.forms.drafts import COUNTS_FROM, OUTDATED, CountsFromForm, DraftForm, RenamesForm, TextsForm
 from covenant_rules_server.forms.links import LinkingForm
 from covenant_rules_server.forms.new_link import NewLinkForm
 from covenant_rules_server.forms.open_rows import is_row_of, open_rows
@@ -33,6 +35,8 @@ from covenant_rules_server.models import Round
 from covenant_rules_server.services import editions, years
 from covenant_rules_server.services.rounds import possible_rounds
 from covenant_rules_server.state.ballots import outdated_ballots
+from covenant_rules_server.state.closed_periods import later_start
+from covenant_rules_server.state.dated_tables import is_renumbered
 from covenant_rules_server.state.differences import differences
 from covenant_rules_server.state.effects import target_changes
 from covenant_rules_server.state.preconditions import NO_HEAD, counts_staff, unconfirmed_sources
@@ -43,6 +47,7 @@ from covenant_rules_server.state.rounds_due import due_round
 from covenant_rules_server.state.rules import Rules
 from covenant_rules_server.state.snapshots import Snapshot
 from covenant_rules_server.state.sources import failures, linkable_publications, newer_publications
+from covenant_rules_server.state.tables import outline
 from covenant_rules_server.views.errors import error_response, shown_as_message
 from covenant_rules_server.views.guards import Request, actor, for_head, posted
 
@@ -66,6 +71,7 @@ def setup(request: Request) -> HttpResponse:
         "failures": failures(rules_with_facts, for_head=True),
         "has_newer": has_newer,
         "total": sum(content.points for content in bloc.covenant.contents),
+        "days": {criterion.id: criterion.valid for criterion in bloc.covenant.criteria},
         # Each with the ids of its criteria, for the links to their pages.
         "open_rows": [(row, [node["id"] for node in nodes if is_row_of(row, node)]) for row in open_rows(draft)],
         "waiting_targets": [node["id"] for node in nodes if proposed_target(node)],
@@ -97,10 +103,12 @@ def edit(request: Request, form_class: Callable[..., DraftForm], **arguments: ob
             messages.warning(request, "\n".join(form.notices))
             if not is_in_force:  # it waits as a proposal, so lead on to the review of its effects
                 messages.success(request, _("Đã lưu bản sửa; chưa áp dụng."))
-                return redirect("changes", request.round.pk)
+                page = reverse("changes", args=[request.round.pk])
+                is_default = form.counts_from == draft.counts_from
+                return redirect(page if is_default else f"{page}?{urlencode({COUNTS_FROM: form.counts_from})}")
             messages.success(request, _("Đã lưu."))
             messages.warning(request, _new_warnings(form.draft.rules, form.edited.rules))
-            return redirect("setup", request.round.pk)
+            return _back_to_setup(request)
     return render(request, form.template, {"title": form.title, "intro": form.intro, "form": form})
 
 
@@ -134,25 +142,34 @@ def changes(request: Request) -> HttpResponse:
     if not draft.proposal:  # nothing waits for a review
         return redirect("setup", request.round.pk)
     current = Snapshot.of(request.round).rules_with_facts
+    period_form = CountsFromForm(request.POST.get(COUNTS_FROM) or request.GET.get(COUNTS_FROM), draft)
+    context: dict[str, Any] = {
+        "period_form": period_form,
+        "criteria": editions.table_changes(year, draft),
+        "is_renumbered": later_start(current, period_form.period) and is_renumbered(current, draft.rules),
+    }
+    can_review = False
+    with shown_as_message(request):
+        draft = editions.counting_from(year, draft, period_form.period)
+        can_review = True
     # It asks about each unit or measure with stored figures or signatures that the proposal drops or changes.
     form = RenamesForm(posted(request), draft, doubts(year, current, draft.rules))
-    context: dict[str, Any] = {
+    context |= {
         "form": form,
         "rules": draft.rules,
         "titles": draft.rules.titles,
-        "criteria": editions.table_changes(year, draft),
         "warnings": _new_warnings(Snapshot.of(request.round).rules, draft.rules),
         "reworded_targets": reworded_targets(draft),
         "differences": differences(Snapshot.of(request.round).rules, draft.rules),
     }
-    if form.is_valid():  # it is clear what was renamed, by the posted answers or by the suggested ones
+    if can_review and form.is_valid():  # it is clear what was renamed, by the posted answers or by the suggested ones
         with shown_as_message(request):
             review = editions.review(year, draft, form.renames())
             # The page posts the digest of the effects that it showed. If they are others now, it shows those first.
-            if request.POST.get("reviewed") == review.digest:
+            if request.POST.get("reviewed") == review.digest and not review.refused:
                 editions.enact_proposal(actor(request), year, review)
                 messages.success(request, _("Đã áp dụng bản sửa."))
-                return redirect("setup", request.round.pk)
+                return _back_to_setup(request)
             if request.method == "POST":
                 messages.info(request, _("Chưa áp dụng: xin xem tác động bên dưới rồi bấm Áp dụng."))
             context["review"] = review
@@ -200,6 +217,13 @@ def settings(request: Request) -> HttpResponse:
         years.save_settings(actor(request), year_form.changed_year(), changed, removed, year_form.new_rounds(), summary)
     messages.success(request, _("Đã lưu."))
     return redirect("settings", due_round(year).pk)  # the round in the address may have just been removed
+
+
+def _back_to_setup(request: Request) -> HttpResponse:
+    """Lead to the set-up. An edit of the classes may have removed the round of a quarter that the address names."""
+    year = request.round.year
+    round_ = year.rounds.filter(pk=request.round.pk).first() or year.final_round()
+    return redirect("setup", round_.pk)
 
 
 def _linked_warnings(rules: Rules) -> Iterator[tuple[str, str]]:
