@@ -15,6 +15,7 @@ from covenant_rules_server.state.progress import progress_of_all
 from covenant_rules_server.state.snapshots import Snapshot
 
 from .pages import PASSWORD, Page, Visitor
+from .raw_ids import raw_ids
 
 UNITS = ("xa-a", "xa-b", "xa-c")
 ANSWERS = {"edition": "2026", "rates_persons": "False"}
@@ -28,7 +29,10 @@ class Person(Visitor):
         response = self.client.get(url) if fields is None else self.client.post(url, fields)
         if response.status_code == 302:
             return self.send(urljoin(url, response.url), None)
-        return Page(url, response.status_code, response.headers, response.getvalue())
+        page = Page(url, response.status_code, response.headers, response.getvalue())
+        raw = raw_ids(page.content)
+        assert not raw, f"{url} shows ids or keys: {raw}"
+        return page
 
     def at(self, round_):
         self.base = f"/rounds/{round_.pk}/"

@@ -17,14 +17,13 @@ from django.utils.deprecation import MiddlewareMixin
 from django.utils.encoding import escape_uri_path
 from django.utils.translation import gettext as _
 
-from covenant_rules_server.advice import explain_error
 from covenant_rules_server.api.common import unauthorised
 from covenant_rules_server.api.large_requests import BusyError, RequestQueue
 from covenant_rules_server.api.stored_answers import Response
 from covenant_rules_server.api.v1 import TokenAuth
 from covenant_rules_server.errors import RefusedError
 from covenant_rules_server.throttle import PROGRAMS, Throttle
-from covenant_rules_server.views.errors import error_response, is_api
+from covenant_rules_server.views.errors import error_response, explain_refusal, is_api
 
 Handler = Callable[[HttpRequest], HttpResponse]
 
@@ -115,5 +114,5 @@ class ExpectedErrors(MiddlewareMixin):
     def process_exception(self, request: HttpRequest, error: Exception) -> HttpResponse | None:
         """Return the page that gives the reason."""
         if isinstance(error, RefusedError | cr.CovenantError):
-            return error_response(request, HTTPStatus.CONFLICT, explain_error(error))
+            return error_response(request, HTTPStatus.CONFLICT, explain_refusal(request, error))
         return None

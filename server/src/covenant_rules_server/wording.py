@@ -31,18 +31,6 @@ PREFIX_LABELS = {  # of the special rows of a form
     "invalid": _("bác bỏ"),
     "waiver": _("miễn trừ"),
 }
-GROUP_TITLES = {  # of the groups that the server's own rules declare
-    "dan-dau": _("Đơn vị dẫn đầu khối, cụm"),
-    "lanh-dao": _("Lãnh đạo"),
-    "nghiep-vu": _("Nghiệp vụ"),
-    "van-phong": _("Văn phòng"),
-    "om-dau-thai-san": _("Nghỉ ốm đau, thai sản"),
-    "dung-dau": _("Người đứng đầu"),
-    "to-chuc-xuat-sac": _("Đứng đầu tổ chức hoàn thành xuất sắc"),
-    "to-chuc-tot": _("Đứng đầu tổ chức hoàn thành tốt"),
-    "to-chuc-hoan-thanh": _("Đứng đầu tổ chức hoàn thành"),
-    "to-chuc-khong-hoan-thanh": _("Đứng đầu tổ chức không hoàn thành"),
-}
 MEASURE = "measure:"  # before the id of a measure, where a criterion has that id too
 
 
@@ -103,8 +91,8 @@ def _decimal_mark() -> str:
     return "," if language() == "vi" else "."
 
 
-def readable_id(name: str) -> str:
-    """Return the name of a level or group in words where it is written as an id, such as `plan_only`."""
+def level_title(name: str) -> str:
+    """Return the name of a level or stage in words where it is written as an id, such as `plan_only`."""
     is_id = re.fullmatch("[a-z]{2,}([-_][a-z0-9]+)+", name)
     return re.sub("[-_]", " ", name).capitalize() if is_id else name
 
@@ -138,8 +126,13 @@ def labels(key: str, *choices: str) -> dict[str, str]:
 
 def open_question(question: Mapping[str, str]) -> str:
     """Return what the import asks about a row, with the field of the form in place of the key of the file."""
-    text = spoken(question).replace("`not_applicable`", f"“{label('not_applicable')}”")
+    text = with_quotes(spoken(question).replace("`not_applicable`", f"“{label('not_applicable')}”"))
     return f"{text[:1].upper()}{text[1:]}."
+
+
+def with_quotes(text: str) -> str:
+    """Return words of the library with quotation marks in place of its backticks."""
+    return re.sub("`([^`]*)`", r"“\1”", text)
 
 
 def both_languages(text: cr.Text) -> dict[str, str]:

@@ -154,3 +154,16 @@ def test_a_chosen_class_replaces_a_stored_list_that_skips_the_best_one(bloc, hea
 def test_an_evident_mistake_is_refused(bloc, page, typed, refusal):
     assert refusal in bloc.enter("@head").submit(page, typed).text
     assert not draft_of(bloc.year).proposal
+
+
+def test_a_stored_list_of_the_best_classes_admits_a_new_best_class(database, folder):
+    classes = 'classes: [{id: tot, title: Tốt, points: ">= 80"}, {id: kem, title: Kém, points: "< 80"}]\nawards:'
+    edit(folder / "awards.yaml", "awards:", classes)
+    edit(folder / "awards.yaml", "{rank: 1}, {passed: suy-ton}", "{class: [tot]}")
+    bloc = Bloc.from_folder(folder)
+    head = bloc.enter("@head")
+    assert head.get(FLAG_PAGE).form()[1]["class"] == "tot"
+
+    head.change("setup/classes", {"name-2": "Xuất sắc", "least-2": "95"})
+
+    assert bloc.awards() == {"xa-a": "co", "xa-b": "co"}

@@ -46,3 +46,9 @@ def test_a_ballot_offers_only_those_whom_it_can_choose(meeting):
     assert [name for name in fields if name.startswith("le-binh:")] == ["le-binh:phieu-giay-khen"]
     assert [name for name in fields if name.startswith("xa-a:")] == ["xa-a:phieu-co", f"xa-a:{ELECTION}"]
     assert "Lê Bình (Xã B)" in page.text
+
+
+def test_a_count_asks_at_its_field_how_many_were_present(database):
+    page = Meeting().head.submit("votes", {"xa-a:phieu-co": "2"})
+
+    assert "Xin ghi số người dự" in page.main.get_element_by_id("id_@present:phieu-co_error").text

@@ -1,10 +1,13 @@
 """Under Decree 335, the next steps ask for each leader's staff and for the head, and nothing is published without."""
 
+import re
 from fractions import Fraction
 
+import covenant_rules as cr
 import pytest
 
-from covenant_rules_server.models import Publication
+from covenant_rules_server.models import Publication, Sheet
+from covenant_rules_server.state.publications import age_of
 from covenant_rules_server.state.snapshots import Snapshot
 
 from ..decree import month_of_work, open_agency
@@ -12,6 +15,7 @@ from ..followers import advice
 from ..meeting import add_row
 from ..pages import text_of
 from ..people import Bloc
+from ..publishing import publish
 
 pytestmark = pytest.mark.slow
 
@@ -95,3 +99,22 @@ def test_the_preview_counts_what_is_missing_as_the_form_does(database):
 
     assert "còn thiếu 110 số liệu" in head.at(agency.round).get("units/an").text
     assert "An: còn thiếu 110 số liệu" in text_of(head.get("preview").content)
+
+
+def test_a_year_stored_without_titles_of_groups_has_them_and_stays_published(database):
+    head, agency = open_agency(leaders="")
+    head.change("setup/units/binh", {"remove": "on"})
+    sheet = Sheet.objects.filter(year=agency.year).last()
+    sheet.awards, removed = re.subn(r"(?m)^groups:\n(  - .*\n)+", "", sheet.awards)
+    sheet.pk = None
+    sheet.save()
+    add_row(head, "groups", group="to-chuc-hoan-thanh", unit="an")
+    for month in agency.year.rounds.exclude(period=""):
+        head.at(month).submit("units/an", month_of_work(month.period[1:], 10), having="seen")
+
+    address = f"/results/{publish(head, agency)}"
+
+    assert removed == 1
+    assert "Đứng đầu tổ chức hoàn thành" in text_of(head.get(f"{address}/units/an/paper").content)
+    assert cr.conclude(cr.verify(head.get(f"{address}/record").content).standings).classes["an"] == "hoan-thanh"
+    assert not age_of(Publication.objects.get())

@@ -115,7 +115,7 @@ def test_a_count_that_keeps_its_id_and_title_but_not_its_unit_is_asked_about(blo
 
     (doubt,) = doubts(bloc.year, old, old.replace(covenant=parts["covenant"]))
 
-    assert (doubt.old, doubt.suggestion, list(doubt.candidates)) == (name, "", [name])
+    assert (doubt.old, doubt.moved_to, list(doubt.candidates)) == (name, "", [name])
 
 
 def test_a_later_covenant_with_task_lists_makes_the_year_one_of_persons(database):

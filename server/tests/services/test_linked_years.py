@@ -6,6 +6,7 @@ import pytest
 from covenant_rules_server.models import Publication, Year
 from covenant_rules_server.state.snapshots import Snapshot
 
+from ..monthly import class_rows
 from ..people import Bloc, account, edit, upload
 from ..publishing import publish, score_bloc, totals
 
@@ -211,3 +212,38 @@ def test_a_second_year_is_not_published_on_a_withdrawn_source_unasked(bloc):
     head.at(bloc.year.successors.get().final_round()).approve("xa-a", "xa-b", "xa-c")
     assert "đã bị thu hồi" in head.publish().text
     assert Publication.objects.count() == 1
+
+
+def second_year_with_an_award_for_last_years_b(board):
+    """Return the year after one in which An had the class A, Bình B and Chi C."""
+    first = board.open_year("Khối", covenant=upload("bang.csv", "TT;Nội dung;Điểm\n1;Nhiệm vụ;100"))
+    board.change("setup/units", {"names": "An\nBình\nChi"})
+    board.change("setup/classes", class_rows("", percent=""))
+    for unit, points in {"an": "95", "binh": "80", "chi": "60"}.items():
+        board.fill(unit, {"1": points}, "theo sổ")
+    number = publish(board, first)
+    board.post("next-year")
+    second = Bloc(first.year.successors.get())
+    board.at(second.round).change(f"setup/links/new?source={number}", {"earlier": "on"})
+    board.change("setup/awards", {"name": "Khen", "places": "", "earlier": "loai-b"})
+    for unit in ("an", "binh", "chi"):
+        board.fill(unit, {"1": "75"}, "theo sổ")
+    return second
+
+
+def test_a_better_class_of_last_year_counts_too(board):
+    second = second_year_with_an_award_for_last_years_b(board)
+
+    assert second.awards() == {"an": "khen", "binh": "khen"}
+    assert board.get("setup/awards/khen/edit").form()[1]["earlier"] == "loai-b"
+
+
+def test_a_refused_removal_of_the_only_link_says_why(board):
+    second_year_with_an_award_for_last_years_b(board)
+    page = board.get("setup/links")
+    boxes = page.main.xpath(".//input[@type='checkbox']/@name")
+
+    page = board.submit(page, dict.fromkeys(boxes, "on"))
+
+    assert page.main.xpath(".//*[@role='alert']")
+    assert page.main.xpath(".//input[@type='checkbox']/@name") == boxes

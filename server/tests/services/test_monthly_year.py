@@ -206,3 +206,17 @@ def test_next_year_has_the_rounds_of_the_quarters():
     office.at().submit("setup", having="next-year")
 
     assert Round.objects.filter(year__previous=office.year, period__startswith="q").count() == 4
+
+
+def test_a_low_class_that_is_added_later_counts_as_below():
+    classes = class_rows("", percent="", top="80") | {"copy": "on", "most-0": "0", "below-0": "1"}
+    office = Office(TWO, rhythm="q", classes=classes)
+    office.close("q1", {"an": 100, "binh": 86})
+
+    office.at().change("setup/classes", {"period-least-2": "50", "period-name-3": "D"})
+    office.close("q2", {"an": 40, "binh": 86})
+    for quarter in ("q3", "q4"):
+        office.fill(quarter, {"an": 100, "binh": 86})
+
+    assert office.published("q2")["an"] == (40, "D")
+    assert office.today() == {"an": (85, "B"), "binh": (86, "A")}

@@ -193,3 +193,15 @@ def test_another_unit_is_not_told(database):
     form.enter("appraiser", {"points:1.1": "48"})
     page = form.page("b", "units/a")
     assert (page.status, SET_ASIDE in page.text, SET_ASIDE in form.page("b", "").text) == (200, False, False)
+
+
+def test_a_units_own_waiver_waits_for_the_appraiser(database):
+    form = Form()
+    form.enter("a", {"rate": "90", "late": "2", "extra": "0", "points:1.3": "10", "waiver:fine": "Giám đốc"})
+    head = form.sample.people["head"].at(form.sample.rounds[""])
+
+    assert form.undecided() == ("waiver:fine",)
+    assert "còn số liệu phải xem lại" in head.approve("a").text
+
+    form.enter("appraiser", {"waiver:fine": ""})
+    assert (form.undecided(), form.points()) == ((), 54 + (10 - 2 * 2) + 10)

@@ -5,7 +5,7 @@ import json
 import pytest
 
 from covenant_rules_server.models import Round
-from covenant_rules_server.services.editions import draft_of
+from covenant_rules_server.services.editions import draft_of, table_changes
 from covenant_rules_server.state.target_values import printed_targets
 
 from ..pages import text_of
@@ -189,3 +189,25 @@ def test_targets_follow_what_the_head_answers():
 
     in_hectares = covenant.replace("(tấn)", "(ha)")
     assert levels_after(in_hectares, units, {f"keys:{LEVEL}": "~"}) == [{SLOT: "7"}] * 2
+
+
+def test_a_row_that_asks_for_something_else_gets_no_figure_unasked():
+    head, bloc = open_table("Báo cáo;10;Mỗi lần không báo cáo trừ 1 điểm")
+    (measure,) = draft_of(bloc.year).rules.bloc.covenant.measures
+    head.fill("xa-a", {measure: "3"}, "theo sổ")
+
+    page = head.submit("setup/upload", {"covenant": table("Báo cáo;10;Mỗi lần báo cáo sai mẫu trừ 1 điểm")})
+
+    assert page.form()[1][f"keys:{measure}"] == ""
+    assert "Đã áp dụng" not in head.submit(page).text
+
+
+def test_an_upload_names_the_exemption_that_it_undoes():
+    head, bloc = open_table(HOURS, TRAFFIC)
+    head.change("setup/criteria/1", {"not_applicable": "full", "words_only": "on"})
+
+    page = head.submit("setup/upload", {"covenant": table(TRAFFIC, HOURS)})
+
+    assert page.url.endswith("/changes")
+    (change,) = table_changes(bloc.year, draft_of(bloc.year))
+    assert (change.place, change.new) == ("Giờ giấc làm việc › Khi không áp dụng cho đơn vị", "—")

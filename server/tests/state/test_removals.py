@@ -11,6 +11,7 @@ from covenant_rules_server.state.snapshots import Snapshot
 from covenant_rules_server.state.target_values import printed_targets
 
 from ..meeting import add_row, facts_of
+from ..monthly import class_rows
 from ..people import account, upload
 
 TABLE = "TT;Nội dung;Điểm\n1;Trồng rừng;50\n2;Dự họp;30\n3;Báo cáo;20"
@@ -180,3 +181,39 @@ def test_an_upload_lists_the_settled_rows_that_it_opens_again(database):
     page = head.submit("setup/upload", {"covenant": upload("bang.csv", table)})
     assert page.url.endswith("/changes")
     assert "Dự họp: — → dòng chưa rõ" in page.text
+
+
+def test_a_removed_person_takes_their_proposal_along(database):
+    head, bloc = open_bloc()
+    head.change("setup/awards/people", {"name": "Giấy khen"})
+    for name in ("Lê Thị Bình", "Trần An"):
+        add_row(head, "people", unit="xa-a", title=name, leader="false")
+    for person in ("le-thi-binh", "tran-an"):
+        add_row(head, "proposed", award="giay-khen", unit=person)
+    page = head.get("facts?section=people")
+    assert "Gỡ luôn những gì đã ghi về người này ở: Đề nghị khen thưởng cá nhân" in page.text
+
+    head.submit(page, {"remove": "0"}, having="seen")
+
+    assert [row["person"] for row in facts_of(bloc)["people"]] == ["tran-an"]
+    assert facts_of(bloc)["proposed"] == {"giay-khen": ["tran-an"]}
+
+
+def test_a_removed_class_takes_the_decision_on_it_along(database):
+    head, bloc = open_bloc()
+    head.change("setup/classes", class_rows(""))
+    add_row(head, "decided", unit="xa-a", authority="Họp", because="bằng điểm", **{"class": "loai-a"})
+
+    page = head.submit("setup/classes", {"name-0": ""})
+
+    assert "Xã A | A | Họp | bằng điểm" in page.text
+    head.submit(page)
+    assert not facts_of(bloc).get("decided")
+
+
+def test_reversed_dates_are_refused_at_their_field(database):
+    head, _bloc = open_bloc()
+
+    page = head.submit("setup/units/xa-a", {"first": "2026-09-01", "last": "2026-03-01"})
+
+    assert "kết thúc trước đó" in page.main.get_element_by_id("id_last_error").text

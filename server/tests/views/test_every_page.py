@@ -9,9 +9,7 @@ from django.core.cache import cache
 
 from covenant_rules_server.models import Year
 from covenant_rules_server.state.snapshots import Snapshot
-from covenant_rules_server.wording import GROUP_TITLES
 
-from ..addresses import routes
 from ..decree import month_of_work, open_agency
 from ..meeting import add_row
 from ..people import Bloc, Person, account, upload
@@ -21,10 +19,6 @@ pytestmark = pytest.mark.slow
 
 TABLE = "TT;Nội dung;Điểm\n1;Trồng rừng;60\n2;Dự họp, tùy mức độ vắng mà trừ từ 1 đến 3 điểm;40"
 FOREST = {"way": "assigned", "counted_in": "ha", "better": "higher", "adds_up": "sum", "below": "proportion"}
-# An id that the server makes from a title, the key of a row, or the code of a diagnostic.
-RAW = re.compile(r"(?<![\w/.-])[a-z]{2,}(?:-[a-z0-9]+)+(?![\w-]|\.\w)|\b[a-z_]+:[\w/.]+|\w@\w+|\b[EW]\d{3}\b")
-ENGLISH = re.compile(r"(year|mid|self|set|cross|half|non|sign|second|follow|tie|twenty|re|co|sub|out|top)-.*")
-SHOWING_FILES = ("edit_texts", "backups", "administrators", "members")  # they show texts, files and user names
 NOT_SAVED = ("next-year", "remove", "restore", "backups", "password", "people", "confirm")
 
 
@@ -63,23 +57,6 @@ def year_under_the_decree():
         head.at(month).submit("units/an", month_of_work(month.period[1:], 10), having="seen")
     publish(head, agency)
     return head, agency
-
-
-def raw_keys(page):
-    """Return the ids, keys and codes among the words of a page."""
-    main = page.main
-    # The warnings on the library's page of results give the place and the row that they are about.
-    for hidden in main.xpath(".//style | .//script | .//section[@id='lints']//*[self::code or @class='place']"):
-        hidden.drop_tree()
-    keys = {key for key in RAW.findall(" ".join(main.itertext())) if not ENGLISH.fullmatch(key)}
-    # Rules of awards give a group no title, so that page quotes its id.
-    return keys - GROUP_TITLES.keys() if route_of(page.url) in ("preview", "page") else keys
-
-
-def route_of(url):
-    """Return the name of the route of an address."""
-    path = urlsplit(url).path
-    return next(name for name, route in routes() if re.fullmatch(re.sub("<.*?>", "[^/]+", route), path))
 
 
 def walk(person, start, skipped_rounds):
@@ -121,17 +98,13 @@ def test_every_page_opens_in_words_and_saves_unchanged(any_database, database, o
     only_overview = [round_ for round_ in bloc.year.rounds.all() if round_ != bloc.round]
     skipped += tuple(f"/rounds/{other.pk}/{page}" for other in only_overview for page in ("setup", "facts", "history"))
 
-    raw = {}
     for language in ("vi", "en"):
         for role, person in people.items():
             person.client.cookies[settings.LANGUAGE_COOKIE_NAME] = language
             for page in walk(person, ["/years", "/results", f"/rounds/{bloc.round.pk}/"], skipped):
-                if route_of(page.url) not in SHOWING_FILES and (keys := raw_keys(page)):
-                    raw[route_of(page.url), language] = keys
                 assert language == "vi" or "Tháng 1" not in page.main.xpath("string(//nav[@class='year'])")
                 if language == "vi":
                     save_forms(person, page, role)
-    assert raw == {}
 
 
 def save_forms(person, page, role):

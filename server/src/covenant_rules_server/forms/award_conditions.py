@@ -14,10 +14,12 @@ from django.utils.translation import gettext_lazy as _
 
 from covenant_rules_server.forms.class_table import NO_VIOLATION
 from covenant_rules_server.forms.fields import AMOUNT, COUNT, ValueField, choices_of
-from covenant_rules_server.state.facts import ANY_RANK, group_title
+from covenant_rules_server.state.facts import ANY_RANK
 from covenant_rules_server.state.rules import Rules, as_list
+from covenant_rules_server.wording import spoken
 
 Condition = dict[str, Any]
+EXACTLY = "="  # before the id of a class, in the choice for a stored condition that no better class meets
 
 
 class AwardConditions:
@@ -26,6 +28,7 @@ class AwardConditions:
     def __init__(self, rules: Rules, award: dict[str, Any]) -> None:
         self.award = award
         self.classes = {entry["id"]: entry["title"] for entry in rules.policy().get("classes") or []}
+        self.earlier_classes = [[rule.id for rule in policy.classes] for policy in _earlier_policies(rules)]
         self.to_people = award.get("to") == "people"
         self.fields = dict(self._personal_fields() if self.to_people else self._unit_fields(rules))
         self.shown: dict[str, Condition] = {}  # the stored condition that each field shows
@@ -36,7 +39,7 @@ class AwardConditions:
         """Give a field the value with which it states one of the award's conditions, found by trying its values."""
         for stored in conditions_of(self.award):
             for value in _possible_values(field, stored):
-                if _normalised(self._condition(name, value)) == _normalised(stored):
+                if _normalised(self._condition(name, value)) == _normalised(with_range(stored, list(self.classes))):
                     field.initial = value
                     self.shown[name] = stored
 
@@ -53,11 +56,34 @@ class AwardConditions:
         if self.classes:
             yield "class", _choice(_("Xếp loại từ"), self.classes)
         if groups := rules.facts().get("groups"):
-            yield "group", _choice(_("Thuộc nhóm"), {name: group_title(name) for name in groups if "@" not in name})
-        if earlier := _earlier_awards(rules):
+            yield (
+                "group",
+                _choice(_("Thuộc nhóm"), {name: rules.group_title(name) for name in groups if "@" not in name}),
+            )
+        if earlier := self._earlier_choices(rules):
             yield "earlier", _choice(_("Năm trước đã đạt"), earlier)
         yield "clean_record", forms.BooleanField(label=_("Không xét đơn vị có vi phạm"), required=False)
         yield "registered", forms.BooleanField(label=_("Chỉ xét đơn vị đã đăng ký danh hiệu"), required=False)
+
+    def _earlier_choices(self, rules: Rules) -> dict[str, Any]:
+        """Return the classes and awards of the linked earlier years. A class stands for the better ones too."""
+        choices = {}
+        for policy in _earlier_policies(rules):
+            for rule in policy.classes:
+                choices[rule.id] = _("{} trở lên").format(spoken(rule.title))
+                if _normalised(_last_year(rule.id)) in map(_normalised, conditions_of(self.award)):
+                    choices[EXACTLY + rule.id] = _("Chỉ {}").format(spoken(rule.title))
+            choices |= {rule.id: spoken(rule.title) for rule in policy.awards}
+        return choices
+
+    def _earlier_condition(self, value: str) -> Condition:
+        """Return the condition that a unit had an award last year, or a class or a better one."""
+        if value in self.classes:
+            return _last_year(f">= {value}")
+        for best_first in self.earlier_classes:
+            if value in best_first[1:]:  # a range follows this year's classes, and this year lacks that one
+                return {"any": [_last_year(name) for name in best_first[: best_first.index(value) + 1]]}
+        return _last_year(value.removeprefix(EXACTLY))
 
     def write(self, typed: Mapping[str, Any], policy: dict[str, Any]) -> None:
         """Put each changed condition in the place of the old one, and declare in *policy* the facts that it needs."""
@@ -86,12 +112,11 @@ class AwardConditions:
             case "least":
                 condition = {"points": f">= {value}"}
             case "class":  # this class or a better one
-                best_first = list(self.classes)
-                condition = {"class": best_first[: best_first.index(value) + 1]}
+                condition = {"class": f">= {value}"}
             case "group":
                 condition = {"group": value}
-            case "earlier":  # it had this class or award last year
-                condition = {"earlier": {"award": value, "running": 1}}
+            case "earlier":
+                condition = self._earlier_condition(value)
             case "registered":  # it registered to compete for this award
                 condition = {"registered": self.award["id"]}
             case _:  # `clean_record`
@@ -114,6 +139,20 @@ def replace_condition(award: dict[str, Any], old: Condition | None, new: Conditi
     award["when"] = conditions
 
 
+def with_range(condition: Condition, best_first: list[str]) -> Condition:
+    """Return a condition with `>= good` for a list of the best classes, as releases up to 0.25.0 stored it."""
+    if isinstance(condition.get("unit"), dict):
+        return condition | {"unit": with_range(condition["unit"], best_first)}
+    named = set(as_list(condition.get("class")))
+    if named and named == set(best_first[: len(named)]):
+        return condition | {"class": f">= {best_first[len(named) - 1]}"}
+    return condition
+
+
+def _last_year(award: str) -> Condition:
+    return {"earlier": {"award": award, "running": 1}}
+
+
 def _lists_classes(condition: Condition) -> bool:
     of_unit = condition["unit"] if isinstance(condition.get("unit"), dict) else condition
     return of_unit.keys() == {"class"}
@@ -123,12 +162,12 @@ def _choice(label: Any, titles: Mapping[str, Any]) -> forms.Field:
     return forms.ChoiceField(label=label, choices=choices_of(titles), required=False)
 
 
-def _earlier_awards(rules: Rules) -> dict[str, Any]:
-    """Return the titles of the classes and awards of the linked earlier years."""
+def _earlier_policies(rules: Rules) -> list[Any]:
+    """Return the classes and awards of each linked earlier year."""
     sources = rules.bloc.sources
     linked = as_list(rules.definition("links").get("earlier"))
     policies = [sources[name].bloc.awards for name in linked if name in sources]
-    return {rule.id: rule.title for policy in policies if policy for rule in policy.decisions}
+    return [policy for policy in policies if policy]
 
 
 def _possible_values(field: forms.Field, stored: Condition) -> list[Any]:
@@ -148,7 +187,7 @@ def _normalised(value: Any, key: str = "") -> Any:
     if isinstance(value, dict):
         return {name: _normalised(inner, name) for name, inner in value.items()}
     if isinstance(value, list):
-        return sorted(map(str, value))
+        return sorted(str(_normalised(member)) if isinstance(member, dict) else str(member) for member in value)
     text = str(value).replace(" ", "")
     if key == "rank":  # `1` becomes `<=1`, and `1..3` becomes `<=3`
         text = "<=1" if text == "1" else re.sub(r"^1\.\.", "<=", text)

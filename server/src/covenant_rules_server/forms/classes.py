@@ -6,11 +6,11 @@ from typing import Any
 
 from django.utils.translation import gettext_lazy as _
 
-from covenant_rules_server.forms.class_table import ClassRow, ClassTable, set_fallbacks
+from covenant_rules_server.forms.award_conditions import conditions_of, with_range
+from covenant_rules_server.forms.class_table import ClassTable, set_fallbacks
 from covenant_rules_server.forms.drafts import DraftForm
 from covenant_rules_server.forms.period_classes import PeriodClasses
 from covenant_rules_server.services.editions import Draft
-from covenant_rules_server.state.rules import as_list
 
 ROW_LAYOUT = "inline wide-first"
 
@@ -54,7 +54,12 @@ class ClassesForm(DraftForm):
             set_fallbacks(self.policy)
         if any("clean-" in name for name in self.changed_data):  # “no violation” needs a list of them among the facts
             self.policy["facts"] = {"violations": [], **self.policy.get("facts", {})}
-        _follow_classes(self.policy.get("awards") or [], [row.entry["id"] for row in self.year.stored], rows)
+        old_ids = [row.entry["id"] for row in self.year.stored]
+        new_ids = [row.entry["id"] for row in rows]
+        for award in self.policy.get("awards") or []:
+            if award.get("when") and new_ids != old_ids:
+                ranges = (with_range(condition, old_ids) for condition in conditions_of(award))
+                award["when"] = [_from_remaining_class(condition, old_ids, new_ids) for condition in ranges]
         if self.policy.get("periods") and not self.draft.rules.terms:
             return self.with_policy(self.policy, registrations=self._with_dates_of_mergers())
         return self.with_policy(self.policy)
@@ -68,16 +73,12 @@ class ClassesForm(DraftForm):
         return registrations
 
 
-def _follow_classes(awards: list[dict[str, Any]], old_ids: list[str], rows: list[ClassRow]) -> None:
-    """Keep the meaning of each condition “this class or better”, which is written as a list of the best classes."""
-    new_ids = [row.entry["id"] for row in rows]
-    for award in awards:
-        written = award.get("when") or []
-        conditions = [written] if isinstance(written, dict) else written
-        for condition in conditions:
-            of_unit = condition["unit"] if isinstance(condition.get("unit"), dict) else condition
-            named = set(as_list(of_unit.get("class")))
-            is_or_better = named == set(old_ids[: len(named)])
-            if is_or_better and new_ids != old_ids and named.intersection(new_ids):
-                lowest = max(map(new_ids.index, named.intersection(new_ids)))
-                of_unit["class"] = new_ids[: lowest + 1]
+def _from_remaining_class(condition: dict[str, Any], old_ids: list[str], new_ids: list[str]) -> dict[str, Any]:
+    """Return a condition whose range begins at the next better class, if its own class was removed."""
+    if isinstance(condition.get("unit"), dict):
+        return condition | {"unit": _from_remaining_class(condition["unit"], old_ids, new_ids)}
+    for place, name in enumerate(old_ids):
+        better = [other for other in old_ids[:place] if other in new_ids]
+        if condition.get("class") == f">= {name}" and name not in new_ids and better:
+            return condition | {"class": f">= {better[-1]}"}
+    return condition

@@ -29,11 +29,11 @@ from covenant_rules_server.state.facts import (
     VIOLATION_WORDS,
     Row,
     candidates,
-    group_title,
     limits_ranks,
     proposable,
     values_under,
     violation_kinds,
+    without_people,
 )
 from covenant_rules_server.state.keys import period_of, split_period
 from covenant_rules_server.state.rules import MOVE_UP, MOVING_KEYS, Rules, as_list
@@ -114,6 +114,15 @@ class BallotsForm(forms.Form):
                 for ballot in (*must_pass, *values_under("ballot", rule)):
                     pages[ballot] = (page, rule["id"])
         return pages
+
+    def clean(self) -> None:
+        """Ask how many were present wherever a count has anything else, and does not state who passed."""
+        if self.errors:
+            return
+        counts = self.section()
+        for ballot, _sent in self._edited_ballots():
+            if ballot.id in counts and counts[ballot.id].keys().isdisjoint(("present", "stated")):
+                self.add_error(f"@present:{ballot.id}", _("Xin ghi số người dự của cuộc bỏ phiếu này."))
 
     def section(self) -> dict[str, Any]:
         """Return the section `ballots` with the counts that were edited. A ballot that is left blank is removed."""
@@ -225,6 +234,8 @@ class FactForm(forms.Form):
         if name == "groups":
             self.fields["new_group"] = ValueField(label=_("Hoặc tên nhóm mới"), max_length=200)
             self.order_fields(["group", "new_group"])
+        for field in self.fields.values():  # Django's own message quotes the id of a choice that is gone
+            field.error_messages = {**field.error_messages, "invalid_choice": _("Xin chọn một mục.")}
         self.taken_ids = candidates(rules)
         self.rules = rules
         # When a unit withdraws or is disqualified, do those below it move up? Ask if the policy does not say, and
@@ -292,20 +303,21 @@ class FactForm(forms.Form):
         if bool(typed["group"]) == bool(new_group):
             raise forms.ValidationError({"group": _("Chọn một nhóm, hoặc chỉ ghi tên nhóm mới.")})
         stored = self.stored or {}
-        namesakes = (group for group in stored if group_title(group).casefold() == new_group.casefold())
+        namesakes = (group for group in stored if self.rules.group_title(group).casefold() == new_group.casefold())
         typed["group"] = typed["group"] or next(namesakes, new_group)
         if typed["group"] in HEADS_BY_CLASS:
             for other in HEADS_BY_CLASS:
                 if other != typed["group"] and typed["unit"] in as_list(stored.get(other)):
                     message = _("Người này đã ở nhóm “{}”. Cơ quan chỉ có một xếp loại: hãy gỡ dòng ấy trước.")
-                    raise forms.ValidationError({"group": message.format(group_title(other))})
+                    raise forms.ValidationError({"group": message.format(self.rules.group_title(other))})
 
     def columns(self) -> list[forms.BoundField]:
         """Return the fields that the table of stored rows has a column for."""
         return [field for field in self.visible_fields() if field.name in self.table.columns]
 
-    def rows(self) -> Iterator[list[str]]:
-        """Yield the cells of each stored row for the page, with titles in place of ids."""
+    def rows(self) -> Iterator[tuple[list[str], list[object]]]:
+        """Yield the cells of each stored row, with titles in place of ids, and what its removal takes along."""
+        facts = self.rules.facts()
         titles = {column: dict(getattr(field, "choices", ())) for column, field in self.fields.items()}
         for column in titles.keys() & {
             "unit",
@@ -321,7 +333,9 @@ class FactForm(forms.Form):
             titles["from"] |= dict.fromkeys((describe(None), "all"), titles["from"][""])
         for row in self.table.rows(self.stored):
             texts = {field.name: describe(row.get(field.name)) for field in self.columns()}
-            yield [titles[column].get(text, text) for column, text in texts.items()]
+            sections = without_people(facts, {row["person"]}) if "person" in row else {}
+            taken_along = [TABLES[name].title if name in TABLES else _("Kết quả kiểm phiếu") for name in sections]
+            yield [titles[column].get(text, text) for column, text in texts.items()], taken_along
 
     def with_new_row(self) -> Any:
         """Return the section with the row of this form added, unless it has that row already."""
@@ -363,7 +377,7 @@ def _dated_title(rules: Rules, key: str) -> str:
     """Return the name of a group's list for some periods: “Leaders (January – June)” for `leaders@t1..t6`."""
     group, span = split_period(key)
     titles = (spoken(rules.names.get(name, name)) for name in span.split(".."))
-    return f"{group_title(group)} ({' – '.join(titles)})"
+    return f"{rules.group_title(group)} ({' – '.join(titles)})"
 
 
 def _who_field(rules: Rules, name: str) -> forms.ChoiceField:
@@ -428,7 +442,7 @@ def _fact_fields(rules: Rules, name: str) -> dict[str, forms.Field]:
     decisions = {decision.id: decision.title for decision in (policy.decisions if policy else ())}
     classes = {rule.id: rule.title for rule in (policy.classes if policy else ())}
     reports = {report.id: report.title for report in (policy.due if policy else ())}
-    groups = {"": "", **{group: group_title(group) for group in (policy.year.groups if policy else ())}}
+    groups = {"": "", **{group: rules.group_title(group) for group in (policy.year.groups if policy else ())}}
     kinds = _suggested_kinds(rules) if name == "violations" else []
     return {
         "unit": _who_field(rules, name),

@@ -16,7 +16,6 @@ from django.utils.translation import gettext_lazy as _
 from covenant_rules_server.forms.drafts import DraftForm
 from covenant_rules_server.models import Publication, Year
 from covenant_rules_server.services.editions import Draft
-from covenant_rules_server.state.facts import group_title
 from covenant_rules_server.state.preconditions import unconfirmed_sources
 from covenant_rules_server.state.rules import as_list, recorded_standings, used_sources
 from covenant_rules_server.state.sources import newer_publications, publication_title, record_text
@@ -78,6 +77,7 @@ class LinksForm(LinkingForm):
         Under a list, a hint says if its source has been published again.
         """
         rules = self.draft.rules
+        self.has_sources = bool(self.links["sources"])  # a refused edit leaves `links` without those that it ended
         self.offered = {number: publication_title(published) for number, published in self.publications.items()}
         self.unconfirmed = unconfirmed_sources(self.year, rules)
         newer = newer_publications(self.year, rules, self.publications)
@@ -105,7 +105,8 @@ class LinksForm(LinkingForm):
 
     def _uses(self) -> Iterator[tuple[str, str]]:
         """Yield the field name and the label, “WHAT ← SOURCE”, of each thing that the year takes from a source."""
-        bloc = self.draft.rules.bloc
+        rules = self.draft.rules
+        bloc = rules.bloc
         labels = {name: spoken(label) for name, label in self.draft.rules.source_labels.items()}
         labels |= dict.fromkeys(self.draft.rules.own_sources, self.year.title)  # a year may be its own source
         for name in as_list(self.links.get("earlier")):
@@ -114,7 +115,9 @@ class LinksForm(LinkingForm):
         for section in LINK_SECTIONS:
             for name, link in (self.links.get(section) or {}).items():
                 measure, _at, period = name.partition("@")  # `rate@q1` is a figure of one period
-                title = group_title(name) if section == "groups" else spoken(bloc.covenant.measures[measure].title)
+                title = (
+                    rules.group_title(name) if section == "groups" else spoken(bloc.covenant.measures[measure].title)
+                )
                 origins = "; ".join(labels[source] for source in as_list(link["from"]))
                 when = spoken(self.draft.rules.names.get(period, period))
                 yield f"{section}:{name}", f"{title} {when} ← {origins}"

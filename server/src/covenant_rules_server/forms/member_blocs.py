@@ -15,7 +15,7 @@ from covenant_rules_server.forms.fields import choices_of
 from covenant_rules_server.forms.links import LinkingForm, all_links
 from covenant_rules_server.models import Publication
 from covenant_rules_server.services.editions import Draft
-from covenant_rules_server.state.facts import LEADERS
+from covenant_rules_server.state.group_titles import LEADERS, LEADERS_TITLE
 from covenant_rules_server.state.rules import as_list, recorded_standings
 from covenant_rules_server.state.sources import is_year_end, publication_title, source_rounds
 from covenant_rules_server.wording import spoken
@@ -82,7 +82,9 @@ class MemberBlocsForm(LinkingForm):
             if name in self.offered:  # else it is a member already, and keeps the publication that it has
                 self.use_publication(name, self.offered[name])
         registrations = self._register(chosen)
-        return self.with_links(registrations=registrations, awards=self.draft.rules.policy_with_group(LEADERS))
+        return self.with_links(
+            registrations=registrations, awards=self.draft.rules.policy_with_group(LEADERS, LEADERS_TITLE)
+        )
 
     def _is_from_all_members(self, link: dict[str, Any]) -> bool:
         return set(as_list(link["from"])) == set(self.members)

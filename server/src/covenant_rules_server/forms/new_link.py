@@ -20,9 +20,9 @@ from covenant_rules_server.forms.links import LinkingForm
 from covenant_rules_server.forms.pasted_names import name_key
 from covenant_rules_server.services.editions import Draft
 from covenant_rules_server.state.answers import FINAL, SELF
-from covenant_rules_server.state.facts import group_title
+from covenant_rules_server.state.failed_records import LAST_YEAR
 from covenant_rules_server.state.rules import as_list, recorded_standings
-from covenant_rules_server.state.sources import LAST_YEAR, is_year_end, publication_title, source_rounds
+from covenant_rules_server.state.sources import is_year_end, publication_title, source_rounds
 from covenant_rules_server.wording import printed_number, spoken
 
 NEW_GROUP = "groups:"
@@ -52,7 +52,7 @@ class NewLinkForm(LinkingForm):
         # If the year already draws on that round, the source keeps its name.
         self.name = source_rounds(self.year, rules).get(self.publication.round_id) or self._new_name()
         self.results = _results_of(self.source)
-        groups = {f"groups:{name}": group_title(name) for name in rules.facts().get("groups") or {}}
+        groups = {f"groups:{name}": rules.group_title(name) for name in rules.facts().get("groups") or {}}
         measures = {f"figures:{name}": spoken(measure.title) for name, measure in rules.bloc.covenant.measures.items()}
         # Where the result can go, under two headings: a new or existing group of units, or a figure.
         targets: dict[Any, Any] = {
@@ -86,7 +86,8 @@ class NewLinkForm(LinkingForm):
             target = new_id(self.results[typed["take"]], self.draft.rules.facts().get("groups") or ())
         self.links.setdefault(section, {})[target] = self._link(is_group=section == "groups")
         if section == "groups":  # the awards must declare the group, so that their conditions can name it
-            return self.with_links(awards=self.draft.rules.policy_with_group(target))
+            title = cr.Text.same(self.results[typed["take"]])
+            return self.with_links(awards=self.draft.rules.policy_with_group(target, title))
         return self.with_links()
 
     def _new_name(self) -> str:

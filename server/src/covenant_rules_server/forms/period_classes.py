@@ -147,7 +147,7 @@ class PeriodClasses:
             self.policy["facts"] = {**self.policy.get("facts", {}), "violations": rows}
 
     def _typed_condition(self, position: int, rows: list[ClassRow]) -> dict[str, Any] | None:
-        """Return the condition of a row of the year, such as `{"periods": {"class": ["c"], "count": "<= 0"}}`."""
+        """Return the condition of a row of the year, such as `{"periods": {"class": "< b", "count": "<= 0"}}`."""
         most, below = (self.form.cleaned_data[f"{name}-{position}"] for name in ("most", "below"))
         if not most and not below:
             return None
@@ -156,7 +156,7 @@ class PeriodClasses:
         if not most or chosen not in ids[:-1]:
             message = _("Ghi số kỳ, và chọn một loại của kỳ mà dưới nó còn loại khác; hoặc để trống cả hai ô.")
             raise forms.ValidationError({f"below-{position}": message})
-        return {"periods": {"class": ids[ids.index(chosen) + 1 :], "count": f"<= {most}"}}
+        return {"periods": {"class": f"< {chosen}", "count": f"<= {most}"}}
 
 
 def _shown_as(condition: dict[str, Any], ids: list[str]) -> tuple[str, str] | None:
@@ -164,12 +164,14 @@ def _shown_as(condition: dict[str, Any], ids: list[str]) -> tuple[str, str] | No
     counting = condition.get("periods")
     if not isinstance(counting, dict) or counting.keys() != {"class", "count"}:
         return None
-    lower = set(as_list(counting["class"]))
+    lower = {name.replace(" ", "") for name in as_list(counting["class"])}
     band = str(counting["count"]).replace(" ", "")
     most = band.removeprefix("<=")
     is_limit = band == "0" or (band.startswith("<=") and most.isdecimal())
-    above = len(ids) - len(lower)
-    return (most, str(above - 1)) if is_limit and above > 0 and lower == set(ids[above:]) else None
+    for place, name in enumerate(ids):
+        if is_limit and lower in ({f"<{name}"}, set(ids[place + 1 :])):  # a range, or a list of just those classes
+            return most, str(place)
+    return None
 
 
 def _for_a_period(entry: dict[str, Any]) -> dict[str, Any]:

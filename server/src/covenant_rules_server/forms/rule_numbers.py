@@ -16,7 +16,7 @@ from django import forms
 from django.utils.translation import gettext_lazy as _
 
 from covenant_rules_server.forms.fields import ValueField
-from covenant_rules_server.wording import label, readable_id, written
+from covenant_rules_server.wording import label, level_title, written
 
 NUMBER = re.compile(r"-?\d+(?:\.\d+)?")
 ANY_NUMBER = cr.Quantity("number", decimals=None)
@@ -38,7 +38,7 @@ def number_fields(line: dict[str, Any]) -> dict[str, forms.Field]:
     for table in TABLES:  # the points of each band or level
         for row, points in _table(line, table).items():
             name = row.replace(">=", "≥").replace("<=", "≤").replace("..", " … ")
-            numbers[f"{table}:{row}"] = (_("Điểm: {}").format(readable_id(name)), points)
+            numbers[f"{table}:{row}"] = (_("Điểm: {}").format(level_title(name)), points)
     return {
         name: ValueField(ANY_NUMBER, label=title, initial=value, required=True)
         for name, (title, value) in numbers.items()

@@ -8,7 +8,7 @@ from __future__ import annotations
 from collections.abc import Container, Mapping
 from datetime import date, timedelta
 from itertools import groupby
-from typing import Any
+from typing import Any, ClassVar
 
 import covenant_rules as cr
 from django import forms
@@ -28,6 +28,8 @@ from covenant_rules_server.state.publications import publications_of_periods
 from covenant_rules_server.state.results import summary_of
 from covenant_rules_server.state.rules import Rules, as_list
 from covenant_rules_server.wording import spoken
+
+REVERSED_DATES = "E300"
 
 
 class PastedUnitsForm(DraftForm):
@@ -118,6 +120,7 @@ class UnitForm(RegistrationForm):
     """The registration of one unit; only the fields that were changed are written."""
 
     title = _("Sửa đơn vị")
+    error_fields: ClassVar[Mapping[str, str]] = {REVERSED_DATES: "last"}
 
     name = ValueField(label=_("Tên"), required=True, max_length=400)
     first = DayField(label=_("Tham gia từ ngày"), required=False)

@@ -336,6 +336,13 @@ def _fitting_facts(entered: dict[str, Any], rules: Rules) -> dict[str, Any]:
     for name, column in (("withdrawn", "from"), ("disqualified", "from"), ("decided", "award")):
         if name in facts:
             facts[name] = [row for row in facts[name] if row.get(column) in (None, "all", *award_ids)]
+    # A decision on a class, or on a quota, goes with that class or award. It may be one of a period.
+    of_periods = {rule.id for term in rules.terms for rule in term.policy.classes}
+    for name, column in (("decided", "class"), ("exceptions", "quota")):
+        if name in facts:
+            facts[name] = [
+                row for row in facts[name] if row.get(column) in (None, *(of_periods if "period" in row else award_ids))
+            ]
     if not any(violation_kinds(rules.policy())):  # no condition asks about violations
         facts.pop("violations", None)
     return facts

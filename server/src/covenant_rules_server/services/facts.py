@@ -16,6 +16,7 @@ from covenant_rules_server.services.acts import Actor, writing
 from covenant_rules_server.services.figures import overtaken
 from covenant_rules_server.state.closed_periods import corrections_by_facts, refuse_corrections
 from covenant_rules_server.state.differences import compare, titles_of
+from covenant_rules_server.state.facts import without_people
 from covenant_rules_server.state.overlaps import OverlapError, merge_section
 from covenant_rules_server.state.rules import MOVING_KEYS
 from covenant_rules_server.state.snapshots import Snapshot, Version
@@ -47,7 +48,10 @@ def record_facts(
 
         # The new act repeats all sections of the latest one, and has a summary of the change for the log.
         latest = Votes.objects.filter(pk=now.version.votes).first()
-        facts = {**(latest.facts if latest else {}), name: merged}
+        edited = {name: merged}
+        if name == "people":
+            edited |= _taken_along(now, seen, merged)
+        facts = {**(latest.facts if latest else {}), **edited}
         if below:
             facts[MOVING_KEYS[name]] = below
         checked_rules = now.rules.with_facts(facts)
@@ -55,10 +59,25 @@ def record_facts(
         if not corrects:
             refuse_corrections(list(corrections_by_facts(now, checked_rules)))
         titles = titles_of(now.rules_with_facts) | titles_of(checked_rules)
-        differences = compare(saved, merged, f"awards.facts.{name}", titles)
+        before = now.rules_with_facts.facts()
+        differences = [
+            difference
+            for key, content in edited.items()
+            for difference in compare(before.get(key), content, f"awards.facts.{key}", titles)
+        ]
         summary = "\n".join(f"{change.place}: {change.old} → {change.new}" for change in differences)
         Votes.objects.create(**actor.stamp(), year=round_.year, facts=facts, summary=summary)
     return True
+
+
+def _taken_along(now: Snapshot, seen: Version, people: list[dict[str, Any]]) -> dict[str, Any]:
+    """Return the other sections without those who are no longer among the *people*, as the page had announced."""
+    facts = now.rules_with_facts.facts()
+    removed = {row["person"] for row in facts.get("people") or []} - {row["person"] for row in people}
+    sections = without_people(facts, removed)
+    if sections.keys() - without_people(now.rules_as_seen(seen).facts(), removed).keys():
+        raise RefusedError(_("Nội dung đã thay đổi từ lúc mở trang. Muốn đổi lại thì nhập lại rồi bấm Lưu."))
+    return sections
 
 
 def _are_equal(section: Any, other: Any) -> bool:

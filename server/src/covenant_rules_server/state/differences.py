@@ -14,9 +14,8 @@ import covenant_rules as cr
 from attrs import frozen
 from django.utils.translation import gettext as _
 
-from covenant_rules_server.state.facts import group_title
 from covenant_rules_server.state.rules import PARTS, THIS_YEAR, Rules, as_compared
-from covenant_rules_server.wording import label, spoken
+from covenant_rules_server.wording import label, level_title, spoken, with_quotes
 
 NOTHING = "—"
 PROSE_KEYS = ("title", "note", "because", "source", "kind", "authority", "documents")
@@ -42,6 +41,7 @@ def differences(old: Rules, new: Rules) -> Iterator[Difference]:
 def _comparable(rules: Rules, part: str) -> Any:
     """Return a part without the values of targets, which may be written in two ways and are listed on their own."""
     definition = rules.definition(part)
+    definition.pop("covenant", None)  # the id that ties the parts together tells a reader nothing
     if part == "registrations":
         for entry in definition.get("units") or []:
             entry.pop("targets", None)
@@ -57,8 +57,12 @@ def titles_of(rules: Rules) -> dict[str, str]:
     """Return the title to print for each id in the texts, but for ids such as `1.2`, which may as well be numbers."""
     titles: dict[str, str] = {}
     if policy := rules.bloc.awards:
-        titles |= {group: group_title(group) for group in policy.year.groups}
-        titles |= {report.id: spoken(report.title) for report in policy.due}
+        titles |= {entry.id: spoken(entry.title) for entry in (*policy.due, *policy.shares)}
+    covenant = rules.bloc.covenant
+    for post, nodes in covenant.posts.items():  # a post is known by what applies to it
+        titles[post] = "; ".join(spoken(covenant.nodes[node].title) for node in nodes) or post
+    fillings = (filling for registration in rules.bloc.registrations for filling in registration.slots.values())
+    titles |= {line.rule.id: spoken(line.rule.title) for filling in fillings for line in filling.lines}
     if len(rules.own_sources) == 1:  # a link of the year to itself: "subordinates", in "this very year"
         titles |= dict.fromkeys(rules.own_sources, _("Cấp dưới"))
         titles |= dict.fromkeys(THIS_YEAR, _("chính năm này"))
@@ -124,14 +128,16 @@ def describe(value: Any, path: str = "", titles: Mapping[str, str] | None = None
         return _describe_mapping(value, path, titles)
     if titles is None or path.rpartition(".")[2] in PROSE_KEYS:  # free text stays, even if it reads like an id
         return str(value)
+    if path.endswith(".stages"):  # a plugin names these by ids
+        return level_title(str(value))
     choice = cr.label(path, str(value))
-    return spoken(choice) if choice else titles.get(value, str(value))
+    return spoken(choice) if choice else with_quotes(titles.get(value, str(value)))
 
 
 def _describe_mapping(mapping: dict[str, Any], path: str, titles: Mapping[str, str] | None) -> str:
     """Return a mapping as "label: value; label: value", without its own id."""
     if "vi" in mapping:  # a text in both languages
-        return spoken(mapping)
+        return with_quotes(spoken(mapping))
     omitted_keys = ["id"]
     if titles is not None and "title" in mapping:  # a person's name stands for their id
         omitted_keys.append("person")
@@ -146,6 +152,10 @@ def _describe_mapping(mapping: dict[str, Any], path: str, titles: Mapping[str, s
 def _descend(path: str, name: str, titles: Mapping[str, str]) -> tuple[str, str]:
     """Return the path and the title of a member of a mapping. An id adds nothing to the path."""
     inner_path = f"{path}.{name}"
+    if "@" in name:  # a list for some periods, such as `lan@t1..t6`
+        stem, span = name.split("@", 1)
+        periods = " – ".join(titles.get(period, period) for period in span.split(".."))
+        return path, f"{titles.get(stem, stem)} ({periods})"
     is_id = name in titles or "." in name or cr.label(inner_path) is None
     if is_id:
         return path, titles.get(name, name)

@@ -15,6 +15,7 @@ from covenant_rules import model
 
 from covenant_rules_server.wording import both_languages
 
+LAST_YEAR = "last-year"  # the source that `covenant_rules.next_year` names
 NOT_INTACT = frozenset({"E701", "E702", "E703", "E704"})  # the record itself is unreadable or was changed
 DOES_NOT_FIT = "E463"  # a linked result is too large, too small or too fine for its measure
 
@@ -36,7 +37,11 @@ class FailedRecord:
             covenant = model.read(model.Covenant, parts["covenant.yaml"]["value"].encode())
             units = {unit["unit"]: cr.Text(**unit["title"]) for unit in parts["results"]["value"]["units"]}
         except (cr.CovenantError, AttributeError, LookupError, TypeError, ValueError):
-            return cls(label=cr.Text.same(name), units={}, reason=reason)  # too damaged to give even its names
+            # It is too damaged to give even its names, but the name of a source was made from its title.
+            label = (
+                cr.Text(vi="Năm trước", en="Last year") if name == LAST_YEAR else cr.Text.same(name.replace("-", " "))
+            )
+            return cls(label, units={}, reason=reason)
         return cls(cr.Text.same("{}, {}").filled(covenant.title, covenant.edition), units, reason)
 
 

@@ -6,7 +6,6 @@ are the criteria that use it. *Namesakes* are rows that read alike but stand und
 
 from __future__ import annotations
 
-import re
 from collections import defaultdict
 from collections.abc import Mapping
 from datetime import date
@@ -53,33 +52,6 @@ class Meaning:
         if self.owners and self.owners[0].vi not in self.title.vi:
             above.append(self.owners[0])
         return cr.Text.joined(": ", [*above, self.title])
-
-    def has_other_heading(self, other: Meaning) -> bool:
-        """Say whether both differ in the place that tells namesakes apart."""
-        return (self.has_namesake or other.has_namesake) and self.place != other.place
-
-    def stands_with(self, other: Meaning) -> bool:
-        """Say whether *other* could be this row reworded: it has a criterion in common, if both have any.
-
-        Namesakes must also stand under nearly the same headings.
-        """
-        if self.has_other_heading(other) and not _are_alike(self.place, other.place):
-            return False
-        if not self.owners or not other.owners:
-            return True
-        return any(own.vi == theirs.vi for own in self.owners for theirs in other.owners)
-
-
-def _are_alike(old_place: tuple[str, ...], new_place: tuple[str, ...]) -> bool:
-    """Say whether each heading has at most gained words or lost some, as from “Cây lúa” to “Cây lúa nước”."""
-    if len(old_place) != len(new_place):
-        return False
-    for old_title, new_title in zip(old_place, new_place, strict=True):
-        old_words = set(re.findall(r"\w+", old_title.casefold()))
-        new_words = set(re.findall(r"\w+", new_title.casefold()))
-        if old_words - new_words and new_words - old_words:
-            return False
-    return True
 
 
 @cached(MAX_YEARS)

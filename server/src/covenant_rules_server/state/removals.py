@@ -9,13 +9,16 @@ from typing import Any
 import covenant_rules as cr
 from django.utils.translation import gettext as _
 
-from covenant_rules_server.state.differences import NOTHING, Difference, describe, titles_of
+from covenant_rules_server.state.differences import NOTHING, Difference, compare, describe, titles_of
 from covenant_rules_server.state.effects import target_changes
 from covenant_rules_server.state.facts import TABLES
 from covenant_rules_server.state.renames import Renames
 from covenant_rules_server.state.rule_sentences import sample_rows
 from covenant_rules_server.state.rules import Rules, as_compared
+from covenant_rules_server.state.tables import outline
 from covenant_rules_server.wording import spoken
+
+RULE_KEYS = ("points", "wording", "lines", "rule", "with", "from")  # of a criterion; a form puts these into words
 
 
 def removals(old: Rules, new: Rules, renames: Renames) -> list[Difference]:
@@ -57,7 +60,7 @@ def _lost_votes(old: Rules, new: Rules, renames: Renames) -> Iterator[Difference
     """Yield each candidate's counted votes that are gone or replaced."""
     new_ballots = new.facts().get("ballots") or {}
     for ballot, tally in (old.facts().get("ballots") or {}).items():
-        titles = titles_of(old)
+        titles = titles_of(new) | titles_of(old)
         kept = (new_ballots.get(ballot) or {}).get("votes") or {}
         for candidate, votes in (tally.get("votes") or {}).items():
             now = str(kept.get(renames.unit(candidate), NOTHING))
@@ -70,11 +73,23 @@ def replaced_criteria(old: Rules, new: Rules) -> list[Difference]:
     before = _criteria_in_words(old)
     after = _criteria_in_words(new)
     new_ids = cr.pair_by_title(_titles(old), _titles(new))
+    old_definitions = _definitions(old)
+    new_definitions = _definitions(new)
+    titles = titles_of(old) | titles_of(new)
     changes = []
     for name, words in before.items():
+        title = spoken(old.bloc.covenant.nodes[name].title)
         new_words = after.pop(new_ids.get(name, ""), NOTHING)
         if new_words != words:
-            changes.append(Difference(spoken(old.bloc.covenant.nodes[name].title), words, new_words))
+            changes.append(Difference(title, words, new_words))
+        if name in old_definitions and new_ids.get(name) in new_definitions:
+            # A form does not print all that decides points, such as what an exemption does.
+            listed = RULE_KEYS if new_words != words else ()
+            was, now = (
+                {key: value for key, value in definition.items() if key not in listed}
+                for definition in (old_definitions[name], new_definitions[new_ids[name]])
+            )
+            changes += compare(was, now, "covenant.contents.criteria", titles, (title,))
     added = (Difference(spoken(new.bloc.covenant.nodes[name].title), NOTHING, words) for name, words in after.items())
     return [*changes, *added]
 
@@ -90,6 +105,24 @@ def _titles(rules: Rules) -> dict[str, list[tuple[str, ...]]]:
     """Describe each criterion by its title, and to tell namesakes apart, also with its id."""
     criteria = rules.bloc.covenant.criteria
     return {criterion.id: [(criterion.title.vi,), (criterion.title.vi, criterion.id)] for criterion in criteria}
+
+
+def _definitions(rules: Rules) -> dict[str, Any]:
+    """Return each criterion as it is written, but without the ids, which change when a table is renumbered."""
+    covenant = rules.bloc.covenant
+    named = {"from": covenant.measures, "like": covenant.nodes}
+
+    def without_ids(value: Any, entries: Mapping[str, Any]) -> Any:
+        """Copy *value* with a title for each id of the *entries* that may be named there."""
+        if isinstance(value, dict):
+            kept = (key for key in value if key not in ("id", "review"))
+            return {key: without_ids(value[key], named.get(key, entries)) for key in kept}
+        if isinstance(value, list):
+            return [without_ids(member, entries) for member in value]
+        return spoken(entries[value].title) if value in entries else value
+
+    nodes = outline(rules.definition("covenant")["contents"])
+    return {node["id"]: without_ids(as_compared(node), {}) for node, _siblings in nodes}
 
 
 def _criteria_in_words(rules: Rules) -> dict[str, str]:

@@ -63,15 +63,13 @@ class Renames:
 
 @frozen
 class Doubt:
-    """Something with acts or targets whose id is gone, or has another meaning now; *suggestion* is what it may be."""
+    """Something with acts or targets whose id is gone, or has another meaning now."""
 
     kind: str  # a field of `Renames`
     old: str
     title: cr.Text
     candidates: Mapping[str, cr.Text]
-    suggestion: str
-    is_sure: bool  # it has only moved, so nobody is asked
-    needs_review: bool  # a changed folder waits for the head
+    moved_to: str  # its new id if it has only moved, so that nobody is asked
 
 
 def doubts(year: Year, old: Rules, new: Rules) -> list[Doubt]:
@@ -127,7 +125,6 @@ def _doubts(
     """
     pairs = {old_id: new_id for old_id, new_id in partners(old, new).items() if old_id not in redated}
     unchanged = {old_id for old_id, new_id in pairs.items() if old_id == new_id}
-    unpaired_new = new.keys() - pairs.values()
     # An id can only become one of its own sort: a measure another measure, a target another target.
     labels_by_sort: dict[tuple[str, ...], dict[str, cr.Text]] = defaultdict(dict)
     for new_id, meaning in new.items():
@@ -137,22 +134,8 @@ def _doubts(
     for old_id, meaning in old.items():
         if old_id not in used or old_id in unchanged:
             continue
-        # Suggest the id that it has moved to, or else its own id if it seems only reworded.
-        suggestion = pairs.get(old_id, "")
-        could_keep_id = old_id in unpaired_new and old_id not in redated
-        if not suggestion and could_keep_id and _is_only_reworded(meaning, new[old_id]):
-            suggestion = old_id
         candidates = _likeliest_first(labels_by_sort[sort_of(old_id)], new, old_id, meaning)
-        # Even a row that keeps its id needs the head's review if its heading changed, since one more word can
-        # reverse that, as in “Phi nông nghiệp” (non-agricultural).
-        needs_review = suggestion != old_id or meaning.has_other_heading(new[old_id])
-        is_sure = old_id in pairs
-        yield Doubt(kind, old_id, meaning.label, candidates, suggestion, is_sure=is_sure, needs_review=needs_review)
-
-
-def _is_only_reworded(old: Meaning, new: Meaning) -> bool:
-    # A saved 2 that meant cases must not become 2 points, so the unit of measure must be the same too.
-    return old.stands_with(new) and old.counted_in == new.counted_in
+        yield Doubt(kind, old_id, meaning.label, candidates, moved_to=pairs.get(old_id, ""))
 
 
 def _likeliest_first(

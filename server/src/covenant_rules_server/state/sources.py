@@ -11,16 +11,14 @@ import covenant_rules as cr
 from django.utils.timezone import localtime
 from django.utils.translation import gettext as _
 
-from covenant_rules_server.advice import explain
+from covenant_rules_server.advice import explain, explain_cause
 from covenant_rules_server.errors import RefusedError
 from covenant_rules_server.models import Audience, Member, Publication, Round, Sheet, Year
-from covenant_rules_server.state.failed_records import DOES_NOT_FIT
+from covenant_rules_server.state.failed_records import DOES_NOT_FIT, LAST_YEAR, NOT_INTACT
 from covenant_rules_server.state.permissions import Access
 from covenant_rules_server.state.results import latest_publication
 from covenant_rules_server.state.rules import Rules, recorded_standings
-from covenant_rules_server.wording import language, spoken
-
-LAST_YEAR = "last-year"  # the source that `covenant_rules.next_year` names
+from covenant_rules_server.wording import spoken
 
 
 def linkable_publications(member: Member, year: Year | None) -> dict[str, Publication]:
@@ -141,7 +139,9 @@ def failures(rules: Rules, *, for_head: bool = False) -> list[str]:
             continue
         line = notice.format(spoken(record.label))
         if for_head:
-            line = f"{line} {remedy} ({record.reason.code}: {record.reason.message(language())})"
+            is_damaged = record.reason.code in NOT_INTACT
+            cause = _("Hồ sơ bị hỏng hoặc đã bị sửa.") if is_damaged else explain_cause(record.reason, rules.names)
+            line = f"{line} {cause} {remedy}"
         lines.append(line)
     return lines
 

@@ -11,7 +11,7 @@ from django.utils.translation import gettext_lazy as _
 from covenant_rules_server.state.keys import Key, Prefix
 from covenant_rules_server.state.ready_indicators import ready_indicators
 from covenant_rules_server.state.targets import RULE_CHOICES, WAYS
-from covenant_rules_server.wording import label, printed_figure, readable_id, unpadded, written
+from covenant_rules_server.wording import label, level_title, printed_figure, unpadded, written
 
 COLUMNS = {
     "task": _("Nhiệm vụ"),
@@ -85,7 +85,7 @@ def value_text(key: str, value: str) -> str:
         return cell_text
     if value == "có" and parsed.prefix in (Prefix.NOT_APPLICABLE, Prefix.INVALID):
         return yes_label(parsed)
-    text = readable_id(value) if parsed.prefix == Prefix.MEASURE else value  # a measure's value may be a level's id
+    text = level_title(value) if parsed.prefix == Prefix.MEASURE else value  # a measure's value may be a level's id
     is_figure = parsed.name and parsed.prefix in (Prefix.MEASURE, Prefix.TARGET, Prefix.SLOT)  # and not points or a yes
     return printed_figure(text) if is_figure else unpadded(written(text))
 

@@ -1,4 +1,4 @@
-"""Error pages. They ask the database nothing, and give back what was typed."""
+"""Refusals, and error pages. The pages ask the database nothing, and give back what was typed."""
 
 from __future__ import annotations
 
@@ -17,6 +17,7 @@ from django.utils.translation import gettext as _
 
 from covenant_rules_server.advice import explain_error
 from covenant_rules_server.errors import RefusedError
+from covenant_rules_server.state.snapshots import Snapshot
 
 HIDDEN_FIELDS = ("csrfmiddlewaretoken", "seen")
 
@@ -27,7 +28,17 @@ def shown_as_message(request: HttpRequest) -> Iterator[None]:
     try:
         yield
     except (RefusedError, cr.CovenantError) as error:
-        messages.error(request, explain_error(error))
+        messages.error(request, explain_refusal(request, error))
+
+
+def explain_refusal(request: HttpRequest, error: Exception) -> str:
+    """Return why something is refused, in the titles of the year that the *request* is about."""
+    names = {}
+    round_ = getattr(request, "round", None)
+    if round_ and isinstance(error, cr.CovenantError):
+        with suppress(cr.CovenantError):  # the refusal may be that the year does not load
+            names = Snapshot.of(round_).rules_with_facts.names
+    return explain_error(error, names)
 
 
 def is_api(request: HttpRequest) -> bool:

@@ -66,5 +66,5 @@ def review(request: Request, unit: str) -> HttpResponse:
     try:  # say in advance why handing in would be refused
         workflow.check_submission(snapshot, unit)
     except (RefusedError, cr.CovenantError) as error:
-        context["refusal"] = explain_error(error)
+        context["refusal"] = explain_error(error, snapshot.rules.names)
     return render(request, "review.html", context)

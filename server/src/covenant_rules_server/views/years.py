@@ -24,12 +24,13 @@ from covenant_rules_server.forms.new_year import PROVINCE, STARTERS, StarterYear
 from covenant_rules_server.models import Publication, Round, Year
 from covenant_rules_server.services import years as year_services
 from covenant_rules_server.state import results
+from covenant_rules_server.state.failed_records import LAST_YEAR
 from covenant_rules_server.state.permissions import Access
 from covenant_rules_server.state.progress import Status, late_units, progress_of_all
 from covenant_rules_server.state.publications import publication_in_force
 from covenant_rules_server.state.rounds_due import due_round
 from covenant_rules_server.state.snapshots import Snapshot
-from covenant_rules_server.state.sources import LAST_YEAR, outdated_titles, verified_year_before
+from covenant_rules_server.state.sources import outdated_titles, verified_year_before
 from covenant_rules_server.state.summary import summary_years
 from covenant_rules_server.state.words import words_of
 from covenant_rules_server.views.guards import Request, actor, for_board, for_head, in_installation, posted
@@ -242,7 +243,7 @@ def _bloc_row(access: Access, year: Year) -> BlocRow:
         current = due_round(year)
         statuses = [state.status for state in progress_of_all(access.view_of(current)).values()]
     except cr.CovenantError as error:  # such as a missing plugin, which must not hide the other blocs
-        return BlocRow(year.current_round(), access, problem=explain_error(error))
+        return BlocRow(year.current_round(), access, problem=explain_error(error, names={}))
     late = _late_rounds(access, year)
     publication = None if year.is_private else results.latest_publication(year)  # ratings of persons are private
     summary = results.summary_of(publication) if publication else []
