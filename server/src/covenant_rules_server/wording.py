@@ -130,6 +130,12 @@ def open_question(question: Mapping[str, str]) -> str:
     return f"{text[:1].upper()}{text[1:]}."
 
 
+def split_range(written: str) -> tuple[str, str]:
+    """Return the sign and the id in a range of classes: `>= good` gives `">= "` and `"good"`. A mere id has no sign."""
+    name = written.lstrip("<>= ")
+    return written.removesuffix(name), name
+
+
 def with_quotes(text: str) -> str:
     """Return words of the library with quotation marks in place of its backticks."""
     return re.sub("`([^`]*)`", r"“\1”", text)

@@ -15,7 +15,6 @@ from ..followers import advice
 from ..meeting import add_row
 from ..pages import text_of
 from ..people import Bloc
-from ..publishing import publish
 
 pytestmark = pytest.mark.slow
 
@@ -112,8 +111,11 @@ def test_a_year_stored_without_titles_of_groups_has_them_and_stays_published(dat
     for month in agency.year.rounds.exclude(period=""):
         head.at(month).submit("units/an", month_of_work(month.period[1:], 10), having="seen")
 
-    address = f"/results/{publish(head, agency)}"
+    head.at(agency.round).approve("an")
+    page = head.publish()
+    address = page.url
 
+    assert address.startswith("/results/"), page.text
     assert removed == 1
     assert "Đứng đầu tổ chức hoàn thành" in text_of(head.get(f"{address}/units/an/paper").content)
     assert cr.conclude(cr.verify(head.get(f"{address}/record").content).standings).classes["an"] == "hoan-thanh"

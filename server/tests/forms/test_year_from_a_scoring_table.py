@@ -44,9 +44,8 @@ def test_pasted_units_are_scored_from_their_filled_tables(secretary):
     assert "có hai lần" in secretary.submit("setup/units", {"names": "phường 3"}).text
     assert "có hai lần" in secretary.submit("setup/units", {"names": "Xã Tân Hòa\nXã Tân Hoà"}).text
     hand_in_table(secretary, "phuong-3", SCORES)
-    secretary.submit(
-        secretary.submit("setup/units/phuong-3", {"name": "Phường Ba", "because": "mới lập", "first": "2026-03-01"})
-    )
+    typed = {"name": "Phường Ba", "because": "mới lập", "first": "2026-03-01"}
+    secretary.change("setup/units/phuong-3", typed, {"units:phuong-3": "phuong-3"})
     result = secretary.verified()["phuong-3"]
     assert (result.title.vi, result.total, result.status) == ("Phường Ba", 90, "excluded")
 

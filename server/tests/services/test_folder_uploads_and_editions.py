@@ -43,7 +43,7 @@ def assert_taken_whole(folder):
         assert results.scorecard(snapshot, result.unit).total == result.card.total
         assert results.positions(snapshot)[result.unit] == result.position
         assert snapshot.answers(result.unit).at("final").keys() <= questionnaire(snapshot, result.unit).by_key.keys()
-        assert not bloc.progress(result.unit).undecided
+        assert all(key.startswith("waiver:") for key in bloc.progress(result.unit).undecided)  # a unit's own
     unit = max(snapshot.rules.titles, key=lambda unit: len(snapshot.answers(unit).own))
     appraiser = bloc.enter("@appraiser")
     assert "Không có gì thay đổi" in appraiser.fill(unit).text
@@ -105,15 +105,22 @@ def test_later_reports_are_taken_or_named(database, folder):
 
 def test_harmless_changes_keep_approvals(bloc, folder):
     bloc.enter("@head").approve(*UNITS)
-    edit(
-        folder / "covenant.yaml",
-        "title: Có kế hoạch năm, unit: yes_no}",
-        "title: Có kế hoạch không?, unit: yes_no}  # đã rà",
-    )
+    edit(folder / "covenant.yaml", "title: Nhiệm vụ", "title: Việc được giao  # đã rà")
     edit(folder / "registrations.yaml", "units:\n", "units:\n  - {unit: xa-d, title: Xã D}\n")
     for _ in range(2):
         assert Bloc.from_folder(folder).statuses() == ["draft", "approved", "approved", "approved"]
-    assert "Có kế hoạch không?" in bloc.enter("xa-d").get("units/xa-d").text
+    assert "Việc được giao" in bloc.enter("xa-d").get("units/xa-d").text
+
+
+def test_a_reworded_figure_waits_for_the_heads_answer_and_keeps_approvals(bloc, folder):
+    head = bloc.enter("@head")
+    head.approve(*UNITS)
+    edit(folder / "covenant.yaml", "title: Có kế hoạch năm,", "title: Có kế hoạch không?,")
+    assert "The folder has changed" in Bloc.from_folder(folder).notices
+
+    head.change("setup/changes", {"keys:plan": "plan"})
+
+    assert (bloc.total("xa-a"), bloc.statuses()) == (95, ["approved"] * 3)
 
 
 def test_a_change_waits_and_revokes_only_what_it_touches(bloc, folder):

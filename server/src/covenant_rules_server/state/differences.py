@@ -15,7 +15,7 @@ from attrs import frozen
 from django.utils.translation import gettext as _
 
 from covenant_rules_server.state.rules import PARTS, THIS_YEAR, Rules, as_compared
-from covenant_rules_server.wording import label, level_title, spoken, with_quotes
+from covenant_rules_server.wording import label, level_title, split_range, spoken, with_quotes
 
 NOTHING = "—"
 PROSE_KEYS = ("title", "note", "because", "source", "kind", "authority", "documents")
@@ -57,7 +57,8 @@ def titles_of(rules: Rules) -> dict[str, str]:
     """Return the title to print for each id in the texts, but for ids such as `1.2`, which may as well be numbers."""
     titles: dict[str, str] = {}
     if policy := rules.bloc.awards:
-        titles |= {entry.id: spoken(entry.title) for entry in (*policy.due, *policy.shares)}
+        titles |= {report.id: spoken(report.title) for report in policy.due}
+        titles |= {share.id: spoken(share.title) for share in policy.shares}
     covenant = rules.bloc.covenant
     for post, nodes in covenant.posts.items():  # a post is known by what applies to it
         titles[post] = "; ".join(spoken(covenant.nodes[node].title) for node in nodes) or post
@@ -131,7 +132,8 @@ def describe(value: Any, path: str = "", titles: Mapping[str, str] | None = None
     if path.endswith(".stages"):  # a plugin names these by ids
         return level_title(str(value))
     choice = cr.label(path, str(value))
-    return spoken(choice) if choice else with_quotes(titles.get(value, str(value)))
+    sign, name = split_range(str(value))
+    return spoken(choice) if choice else with_quotes(sign + titles.get(name, name))
 
 
 def _describe_mapping(mapping: dict[str, Any], path: str, titles: Mapping[str, str] | None) -> str:

@@ -13,8 +13,14 @@ LEADERS = "dan-dau"
 LEADERS_TITLE = cr.Text(vi="Đơn vị dẫn đầu khối, cụm", en="Leaders of their blocs")
 
 
+def titled(standings: cr.Standings) -> cr.Standings:
+    """Return *standings* whose reasons and papers name those groups by their titles."""
+    bloc = with_group_titles(standings.bloc)
+    return standings if bloc is standings.bloc else evolve(standings, bloc=bloc)
+
+
 def with_group_titles(bloc: cr.Bloc) -> cr.Bloc:
-    """Return a bloc in which those groups have their titles. Its texts, and so its digests, stay as they are."""
+    """Return a bloc in which those groups have titles. Its texts lack them, so it can be read but not recorded."""
     policy = bloc.awards
     if policy is None:
         return bloc
