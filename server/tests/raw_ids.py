@@ -34,7 +34,7 @@ RAW = re.compile(
 )
 ENGLISH = re.compile(r"(year|mid|self|set|cross|half|non|sign|second|follow|tie|twenty|re|co|sub|out|top)-.*")
 PACKAGE = "covenant-rules"
-ABOUT_A_FILE = re.compile(r"([\w-]*\.(csv|docx|xlsx|pdf|yaml)|covenant|registrations|awards|links):\S+( \S+)?: .*")
+ABOUT_A_FILE = re.compile(r"([\w-]*\.(csv|docx|xlsx|pdf|yaml)|covenant|registrations|awards|links):\S+( \S+){0,3}: .*")
 SIGNED_BY_LINK = re.compile(r"Người của \S+")  # the name that `Bloc.enter` types
 
 

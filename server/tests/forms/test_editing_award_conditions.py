@@ -128,14 +128,14 @@ def test_this_class_or_better_keeps_its_meaning_when_a_class_is_added(bloc, head
 
     head.change(FLAG_PAGE, {"class": "loai-kha"})
     (classes,) = (condition["class"] for condition in conditions(bloc, 0) if "class" in condition)
-    assert classes == ["loai-xuat-sac", "loai-tot", "loai-kha"]
+    assert classes == ">= loai-kha"
 
 
 def test_a_chosen_class_replaces_a_stored_list_that_skips_the_best_one(bloc, head):
     head.change("setup/classes", {"name-0": "Tốt", "least-0": "93", "name-1": "Khá", "least-1": "60", "name-2": "Kém"})
     head.change(FLAG_PAGE, {"rank": "", "class": "loai-kha", "places": "1"})
     written = head.get("setup/texts").form()[1]["awards"]
-    head.change("setup/texts", {"awards": re.sub(r"loai-tot(,|\s+-) loai-kha", "loai-kha", written)})
+    head.change("setup/texts", {"awards": re.sub(">= loai-kha", "loai-kha", written)})
     assert bloc.awards()["xa-b"] == "co"
 
     head.change(FLAG_PAGE, {"class": "loai-kha"})

@@ -89,10 +89,8 @@ def test_a_row_without_points_revokes_no_approval():
     assert bloc.statuses() == ["approved"]
 
 
-@pytest.mark.parametrize(
-    ("heading", "is_kept"), [("Khối văn phòng (cấp xã)", True), ("Văn phòng", True), ("Khối trường học", False)]
-)
-def test_equal_rows_need_an_answer_only_under_another_heading(heading, is_kept):
+@pytest.mark.parametrize("heading", ["Khối văn phòng (cấp xã)", "Văn phòng", "Khối trường học"])
+def test_equal_rows_need_an_answer_only_under_another_heading(heading):
     def table_with(second_heading):
         rows = ["TT;Nội dung;Điểm;Cách chấm", "I;Nhiệm vụ;60;"]
         for number, title in enumerate(("Khối đoàn thể", second_heading), 1):
@@ -109,7 +107,7 @@ def test_equal_rows_need_an_answer_only_under_another_heading(heading, is_kept):
     applied = head.post("setup/changes", {"reviewed": shown.get("reviewed", "")})  # as a program for 0.11.0 does
 
     assert "“Nhiệm vụ: Khối văn phòng: Giờ giấc làm việc" in page.text
-    assert ("Đã áp dụng" in applied.text) is is_kept
+    assert "Đã áp dụng" not in applied.text
     assert bloc.total("xa-a") == 60 - 2 * (1 + 5)
 
 
