@@ -146,7 +146,7 @@ def test_a_folder_waits_for_the_head_if_equal_rows_get_another_heading(tmp_path,
 
     assert ("The folder has changed" in bloc.notices) is waits
     if waits:
-        assert "Đã áp dụng" in bloc.enter("@head").submit("setup/changes").text
+        assert "Đã áp dụng" in bloc.enter("@head").change("setup/changes", {"keys:b": "b"}).text
     assert Bloc.from_folder(folder).notices == ""
     assert bloc.total("xa-a") == 20 - 1 - 3
 
