@@ -33,6 +33,7 @@ RAW = re.compile(
     )
 )
 ENGLISH = re.compile(r"(year|mid|self|set|cross|half|non|sign|second|follow|tie|twenty|re|co|sub|out|top)-.*")
+PLACE = re.compile(r"(covenant|registrations|awards|links):\d+")  # a line of the full text
 PACKAGE = "covenant-rules"
 ABOUT_A_FILE = re.compile(r"([\w-]*\.(csv|docx|xlsx|pdf|yaml)|covenant|registrations|awards|links):\S+( \S+){0,3}: .*")
 SIGNED_BY_LINK = re.compile(r"Người của \S+")  # the name that `Bloc.enter` types
@@ -43,7 +44,11 @@ def raw_ids(content):
     suspects = {}
     for line in _lines(content):
         words = RAW.findall(SIGNED_BY_LINK.sub("", ABOUT_A_FILE.sub("", line)))
-        suspects |= {word: line.strip()[:300] for word in words if not (ENGLISH.fullmatch(word) or PACKAGE in word)}
+        suspects |= {
+            word: line.strip()[:300]
+            for word in words
+            if not (ENGLISH.fullmatch(word) or PLACE.fullmatch(word) or PACKAGE in word)
+        }
     for own_text in _own_texts() if suspects else ():
         for word in RAW.findall(own_text):
             suspects.pop(word, None)
