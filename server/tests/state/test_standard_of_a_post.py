@@ -20,7 +20,7 @@ def own(post):
 
 
 JOINT = [m.Content("2", "Kết quả", 70, [own(post) for post in POSTS])]
-SEPARATE = [m.Content(f"of-{post}", post, 70, [own(post)]) for post in POSTS]
+SEPARATE = [m.Content(f"muc-{post}", post, 70, [own(post)]) for post in POSTS]
 
 
 @pytest.mark.slow
