@@ -128,14 +128,14 @@ def test_this_class_or_better_keeps_its_meaning_when_a_class_is_added(bloc, head
 
     head.change(FLAG_PAGE, {"class": "loai-kha"})
     (classes,) = (condition["class"] for condition in conditions(bloc, 0) if "class" in condition)
-    assert classes == ["loai-xuat-sac", "loai-tot", "loai-kha"]
+    assert classes == ">= loai-kha"
 
 
 def test_a_chosen_class_replaces_a_stored_list_that_skips_the_best_one(bloc, head):
     head.change("setup/classes", {"name-0": "Tốt", "least-0": "93", "name-1": "Khá", "least-1": "60", "name-2": "Kém"})
     head.change(FLAG_PAGE, {"rank": "", "class": "loai-kha", "places": "1"})
     written = head.get("setup/texts").form()[1]["awards"]
-    head.change("setup/texts", {"awards": re.sub(r"loai-tot(,|\s+-) loai-kha", "loai-kha", written)})
+    head.change("setup/texts", {"awards": re.sub(">= loai-kha", "loai-kha", written)})
     assert bloc.awards()["xa-b"] == "co"
 
     head.change(FLAG_PAGE, {"class": "loai-kha"})
@@ -154,3 +154,16 @@ def test_a_chosen_class_replaces_a_stored_list_that_skips_the_best_one(bloc, hea
 def test_an_evident_mistake_is_refused(bloc, page, typed, refusal):
     assert refusal in bloc.enter("@head").submit(page, typed).text
     assert not draft_of(bloc.year).proposal
+
+
+def test_a_stored_list_of_the_best_classes_admits_a_new_best_class(database, folder):
+    classes = 'classes: [{id: tot, title: Tốt, points: ">= 80"}, {id: kem, title: Kém, points: "< 80"}]\nawards:'
+    edit(folder / "awards.yaml", "awards:", classes)
+    edit(folder / "awards.yaml", "{rank: 1}, {passed: suy-ton}", "{class: [tot]}")
+    bloc = Bloc.from_folder(folder)
+    head = bloc.enter("@head")
+    assert head.get(FLAG_PAGE).form()[1]["class"] == "tot"
+
+    head.change("setup/classes", {"name-2": "Xuất sắc", "least-2": "95"})
+
+    assert bloc.awards() == {"xa-a": "co", "xa-b": "co"}

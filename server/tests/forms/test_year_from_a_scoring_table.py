@@ -44,9 +44,8 @@ def test_pasted_units_are_scored_from_their_filled_tables(secretary):
     assert "có hai lần" in secretary.submit("setup/units", {"names": "phường 3"}).text
     assert "có hai lần" in secretary.submit("setup/units", {"names": "Xã Tân Hòa\nXã Tân Hoà"}).text
     hand_in_table(secretary, "phuong-3", SCORES)
-    secretary.submit(
-        secretary.submit("setup/units/phuong-3", {"name": "Phường Ba", "because": "mới lập", "first": "2026-03-01"})
-    )
+    typed = {"name": "Phường Ba", "because": "mới lập", "first": "2026-03-01"}
+    secretary.change("setup/units/phuong-3", typed, {"units:phuong-3": "phuong-3"})
     result = secretary.verified()["phuong-3"]
     assert (result.title.vi, result.total, result.status) == ("Phường Ba", 90, "excluded")
 
@@ -115,7 +114,7 @@ def test_a_count_that_keeps_its_id_and_title_but_not_its_unit_is_asked_about(blo
 
     (doubt,) = doubts(bloc.year, old, old.replace(covenant=parts["covenant"]))
 
-    assert (doubt.old, doubt.suggestion, list(doubt.candidates)) == (name, "", [name])
+    assert (doubt.old, doubt.moved_to, list(doubt.candidates)) == (name, "", [name])
 
 
 def test_a_later_covenant_with_task_lists_makes_the_year_one_of_persons(database):

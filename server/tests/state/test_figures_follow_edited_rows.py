@@ -5,7 +5,7 @@ import json
 import pytest
 
 from covenant_rules_server.models import Round
-from covenant_rules_server.services.editions import draft_of
+from covenant_rules_server.services.editions import draft_of, table_changes
 from covenant_rules_server.state.target_values import printed_targets
 
 from ..pages import text_of
@@ -89,10 +89,8 @@ def test_a_row_without_points_revokes_no_approval():
     assert bloc.statuses() == ["approved"]
 
 
-@pytest.mark.parametrize(
-    ("heading", "is_kept"), [("Khối văn phòng (cấp xã)", True), ("Văn phòng", True), ("Khối trường học", False)]
-)
-def test_equal_rows_need_an_answer_only_under_another_heading(heading, is_kept):
+@pytest.mark.parametrize("heading", ["Khối văn phòng (cấp xã)", "Văn phòng", "Khối trường học"])
+def test_equal_rows_need_an_answer_only_under_another_heading(heading):
     def table_with(second_heading):
         rows = ["TT;Nội dung;Điểm;Cách chấm", "I;Nhiệm vụ;60;"]
         for number, title in enumerate(("Khối đoàn thể", second_heading), 1):
@@ -109,7 +107,7 @@ def test_equal_rows_need_an_answer_only_under_another_heading(heading, is_kept):
     applied = head.post("setup/changes", {"reviewed": shown.get("reviewed", "")})  # as a program for 0.11.0 does
 
     assert "“Nhiệm vụ: Khối văn phòng: Giờ giấc làm việc" in page.text
-    assert ("Đã áp dụng" in applied.text) is is_kept
+    assert "Đã áp dụng" not in applied.text
     assert bloc.total("xa-a") == 60 - 2 * (1 + 5)
 
 
@@ -148,7 +146,7 @@ def test_a_folder_waits_for_the_head_if_equal_rows_get_another_heading(tmp_path,
 
     assert ("The folder has changed" in bloc.notices) is waits
     if waits:
-        assert "Đã áp dụng" in bloc.enter("@head").submit("setup/changes").text
+        assert "Đã áp dụng" in bloc.enter("@head").change("setup/changes", {"keys:b": "b"}).text
     assert Bloc.from_folder(folder).notices == ""
     assert bloc.total("xa-a") == 20 - 1 - 3
 
@@ -189,3 +187,25 @@ def test_targets_follow_what_the_head_answers():
 
     in_hectares = covenant.replace("(tấn)", "(ha)")
     assert levels_after(in_hectares, units, {f"keys:{LEVEL}": "~"}) == [{SLOT: "7"}] * 2
+
+
+def test_a_row_that_asks_for_something_else_gets_no_figure_unasked():
+    head, bloc = open_table("Báo cáo;10;Mỗi lần không báo cáo trừ 1 điểm")
+    (measure,) = draft_of(bloc.year).rules.bloc.covenant.measures
+    head.fill("xa-a", {measure: "3"}, "theo sổ")
+
+    page = head.submit("setup/upload", {"covenant": table("Báo cáo;10;Mỗi lần báo cáo sai mẫu trừ 1 điểm")})
+
+    assert page.form()[1][f"keys:{measure}"] == ""
+    assert "Đã áp dụng" not in head.submit(page).text
+
+
+def test_an_upload_names_the_exemption_that_it_undoes():
+    head, bloc = open_table(HOURS, TRAFFIC)
+    head.change("setup/criteria/1", {"not_applicable": "full", "words_only": "on"})
+
+    page = head.submit("setup/upload", {"covenant": table(TRAFFIC, HOURS)})
+
+    assert page.url.endswith("/changes")
+    (change,) = table_changes(bloc.year, draft_of(bloc.year))
+    assert (change.place, change.new) == ("Giờ giấc làm việc › Khi không áp dụng cho đơn vị", "—")
