@@ -12,7 +12,7 @@ from collections.abc import Sequence
 from pathlib import Path
 
 from release.bundle import write_bundle
-from release.windows.start import PYTHON_VERSIONS
+from release.windows.start import PYTHON_VERSION
 
 ROOT = Path(__file__).resolve().parent.parent
 PINNED = ("--constraint", ROOT / "constraints.txt")
@@ -46,10 +46,9 @@ def collect_for_this_system(own_wheels: Sequence[Path], folder: Path) -> None:
 
 
 def collect_for_windows(own_wheels: Sequence[Path], folder: Path) -> list[Path]:
-    """Put the wheels and their dependencies for each supported Python into an empty folder."""
-    for version in PYTHON_VERSIONS:
-        target = ("--platform=win_amd64", f"--python-version={version}", "--only-binary=:all:")
-        pip("download", "--dest", folder, *target, *PINNED, *own_wheels, SIGNING, *WINDOWS_ONLY)
+    """Put the wheels and their dependencies for Windows into an empty folder."""
+    target = ("--platform=win_amd64", f"--python-version={PYTHON_VERSION}", "--only-binary=:all:")
+    pip("download", "--dest", folder, *target, *PINNED, *own_wheels, SIGNING, *WINDOWS_ONLY)
     return sorted(folder.glob("*.whl"))
 
 

@@ -5,7 +5,7 @@ setlocal
 if not exist "%~dp0start.py" goto not_unzipped
 
 set "BUNDLE_PYTHON="
-for %%P in ("py -3.15" "py -3.14" "py -3.13" "py -3.12" "py -3.11" "python") do call :probe %%P
+for %%P in ("py -3.15" "python") do call :probe %%P
 if not defined BUNDLE_PYTHON goto no_python
 
 %BUNDLE_PYTHON% -X utf8 "%~dp0start.py" %*
@@ -24,8 +24,8 @@ echo Unzip first: right-click the zip file and choose Extract All.
 goto failed
 
 :no_python
-echo Can cai Python 3.11 den 3.15, ban 64-bit. Xem HUONG-DAN.txt.
-echo Install Python 3.11 to 3.15, 64-bit. See README.txt.
+echo Can cai Python 3.15, ban 64-bit. Xem HUONG-DAN.txt.
+echo Install Python 3.15, 64-bit. See README.txt.
 
 :failed
 pause

@@ -10,7 +10,7 @@ import sysconfig
 import venv
 from pathlib import Path
 
-PYTHON_VERSIONS = ("3.11", "3.12", "3.13", "3.14", "3.15")
+PYTHON_VERSION = "3.15"
 
 # The exit code of `--probe`. Not 0, which a command that is no Python can give too.
 SUPPORTED = 42
@@ -35,7 +35,7 @@ TRY_DEMO = "Hãy thử / try: covenant-rules demo\n"
 def is_supported_python() -> bool:
     """Tell whether the bundle has wheels for this Python."""
     return (
-        sysconfig.get_python_version() in PYTHON_VERSIONS
+        sysconfig.get_python_version() == PYTHON_VERSION
         and sysconfig.get_platform() == "win-amd64"
         and not sysconfig.get_config_var("Py_GIL_DISABLED")
     )

@@ -1,6 +1,6 @@
 """The same inputs give the same bytes: one digest under every hash seed, locale, time zone and Python.
 
-    python -m tests.fuzz.matrix [--python python3.13 ...]
+    python -m tests.fuzz.matrix [--python python3.16 ...]
 
 Each row is a process of its own that computes every output of `tests.fuzz.outputs`. Another interpreter
 gets a virtual environment in a temporary folder, with the package and its plugins as users install

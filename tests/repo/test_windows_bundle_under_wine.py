@@ -199,4 +199,4 @@ def test_a_batch_file_opened_inside_the_zip_says_to_unzip(name, tmp_path):
 
 def test_a_computer_without_python_is_told_which_to_install(tmp_path):
     output, _ = start(unzip(tmp_path) / "Chay-may-chu.bat", WINEPATH="").communicate(timeout=60)
-    assert "Install Python 3.11" in output
+    assert "Install Python 3.15" in output

@@ -1,8 +1,4 @@
-"""What all writers of files share: temporary names, modes, and the folders of earlier files.
-
-`tempfile` is not used beside an output. On Windows with Python 3.11 and 3.12 it takes a forbidden folder for a
-name that is taken, and tries two billion others.
-"""
+"""What all writers of files share: temporary names, modes, and the folders of earlier files."""
 
 from __future__ import annotations
 

@@ -258,11 +258,9 @@ def test_a_long_error_is_cut():
 
 def test_an_alias_by_the_type_statement_stands_for_its_value():
     values = {"Count": "FIGURES['n']", "Cases": "Count", "Mark": "Level", "Answer": "bool", "Result": "Signed"}
-    form = "type {0} = {1}" if sys.version_info >= (3, 12) else "{0} = TypeAliasType('{0}', {1})"
     lines = [
         "from covenant_rules import Text",
-        "from typing_extensions import TypeAliasType",
-        *(form.format(name, value) for name, value in values.items()),
+        *(f"type {name} = {value}" for name, value in values.items()),
         "FIGURES |= {'a': Count, 'b': Annotated[Cases, Text(vi='Số vụ', en='Cases')], 'c': Mark, 'd': Answer}",
     ]
 

@@ -35,7 +35,6 @@ READS_CLOCK = "E357"
 MAX_VISITED = 500  # helpers, and the containers that hold them
 _UNKNOWN = object()
 _GLOBAL_LOADS = ("LOAD_GLOBAL", "LOAD_NAME")
-_ATTRIBUTE_LOADS = ("LOAD_ATTR", "LOAD_METHOD")
 _CLOCKS = ("now", "today", "utcnow", "time", "time_ns", "monotonic", "perf_counter")
 _CHANCE_MODULES = ("random", "secrets", "uuid", "numpy.random")
 
@@ -56,13 +55,8 @@ def _loaded(
     and *variables*, and a value that cannot be found so is `_UNKNOWN`.
     """
     last = instructions[-1]
-    if last.opname in ("LOAD_CONST", "LOAD_SMALL_INT"):
+    if last.opname in ("LOAD_CONST", "LOAD_SMALL_INT", "LOAD_COMMON_CONSTANT"):
         return last.argval, 1
-    if last.opname == "LOAD_COMMON_CONSTANT":
-        # Python 3.14 gives only the index of a built-in such as `AssertionError`. Callers take `_UNKNOWN` for a
-        # possible figure, so None is returned instead.
-        has_only_index = last.argval == last.arg
-        return (None if has_only_index else last.argval), 1
     if last.opname in _GLOBAL_LOADS:
         return global_names.get(last.argval, vars(builtins).get(last.argval, _UNKNOWN)), 1
     if last.opname == "LOAD_DEREF" or last.opname.startswith("LOAD_FAST"):
@@ -70,7 +64,7 @@ def _loaded(
         name = last.argval if isinstance(last.argval, str) else last.argval[-1]
         return variables.get(name, _UNKNOWN), 1
     # After a jump, the attribute's owner need not come from the instruction before.
-    if last.opname in _ATTRIBUTE_LOADS and not last.is_jump_target:
+    if last.opname == "LOAD_ATTR" and not last.is_jump_target:
         owner, length = _loaded(instructions[:-1], global_names, variables)
         if isinstance(owner, ModuleType):
             # While a rule is traced, each module that it names is a wrapper around the real one.

@@ -111,10 +111,6 @@ class Written(Fraction, MayBeDays):
             raise TypeError(f"{self} is no whole number")
         return self.numerator
 
-    def is_integer(self) -> bool:
-        """Say whether the number is whole; `Fraction` can only since Python 3.12."""
-        return self.denominator == 1
-
     def quantize(self, exp: Fraction | Decimal, rounding: str | None = None) -> Written:
         """Round as `Decimal.quantize` does."""
         decimals = decimals_like(exp)
