@@ -69,7 +69,7 @@ def draw(seed, rows):
     for row in order_rows:
         try:
             found.append(dict(zip(nodes, evaluate(nodes, row), strict=True)))
-        except (ValueError, ArithmeticError):  # beyond what the sheet proves there may be no value
+        except ValueError, ArithmeticError:  # beyond what the sheet proves there may be no value
             continue
         kept.append(row)
     known = known_of({name: [Interval.point(row[name]) for row in kept] for name in pools}, len(kept))

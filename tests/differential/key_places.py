@@ -137,7 +137,7 @@ def _results_with(document, results_of, mapping, key, value):
         mapping[key] = value
     try:
         return results_of(document)
-    except (LookupError, TypeError, ValueError, AttributeError, ArithmeticError, StopIteration, RuntimeError):
+    except LookupError, TypeError, ValueError, AttributeError, ArithmeticError, StopIteration, RuntimeError:
         return None
     finally:
         mapping.clear()

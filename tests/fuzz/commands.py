@@ -128,7 +128,7 @@ def smaller(year: Year, shows: Callable[[Year], bool]) -> Year:
                 for step in path[:-1]:
                     inner = inner[step]
                 del inner[path[-1]]
-            except (KeyError, IndexError):  # gone with something else
+            except KeyError, IndexError:  # gone with something else
                 continue
             if time.process_time() > end:
                 return year

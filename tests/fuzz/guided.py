@@ -61,7 +61,7 @@ def changed(kind: str, data: bytes, largest: int, seed: int) -> bytes:
     number, file = split(kind, data)
     try:
         file = KINDS[kind].change([file], draw)
-    except (UnicodeError, zipfile.BadZipFile, zlib.error, NotImplementedError, OSError, EOFError, ValueError):
+    except UnicodeError, zipfile.BadZipFile, zlib.error, NotImplementedError, OSError, EOFError, ValueError:
         file = hostile_bytes([file], draw)  # no text or no zip file any more
     return (bytes([number]) + file)[:largest]
 

@@ -118,7 +118,7 @@ def test_what_is_wrong_in_shape_is_refused_and_nothing_else(name: str, tmp_path:
         path, codes = folder / f"{name}.yaml", faults(folder, name)
         try:
             value = file(path)
-        except (OSError, UnicodeError, SpecError):
+        except OSError, UnicodeError, SpecError:
             continue  # no YAML that could be held against a schema
         found, held = said(name, value, core=True), held + 1
         if codes & SHAPE:

@@ -219,5 +219,5 @@ def _scored(bloc: Bloc, stage: str) -> Standings | None:
         return None
     try:
         return score(bloc, stage=stage)
-    except (CovenantError, ArithmeticError):  # evidence of one edition that the other refuses
+    except CovenantError, ArithmeticError:  # evidence of one edition that the other refuses
         return None

@@ -4,7 +4,6 @@ from __future__ import annotations
 
 from collections.abc import Callable, Iterable
 from functools import wraps
-from typing import TypeVar
 
 from attrs import evolve
 
@@ -21,8 +20,6 @@ _HOW_TO_GET = {
     "Indicator": ' (such as `model.Indicator("revenue", "higher")`)',
 }
 READ_BACK_ADVICE = "`model.read(model.Covenant, bloc)` gives a loaded covenant's definition back"
-
-Loaded = TypeVar("Loaded")
 
 
 def require_type(value: object, kind: type, name: str) -> None:
@@ -69,7 +66,7 @@ def with_help(problem: Diagnostic, advice: Text) -> Diagnostic:
     return evolve(problem, values=FrozenDict({**problem.values, OWN_HELP: advice}))
 
 
-def points_to_the_model(cls: type[Loaded]) -> type[Loaded]:
+def points_to_the_model[Loaded](cls: type[Loaded]) -> type[Loaded]:
     """Let a loaded class, such as `cr.Covenant`, say so if it is called like its namesake in `model`."""
     initialise: Callable[..., None] = cls.__init__
     name = cls.__name__

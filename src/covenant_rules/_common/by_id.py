@@ -39,7 +39,7 @@ class ById(dict[str, V]):
 
     def get(self, key: Any, default: Any = None) -> Any:
         """Return the value of *key*, or *default*."""
-        return self[key] if key in self else default  # noqa: SIM401  (this is `get`)
+        return self[key] if key in self else default
 
 
 class FrozenById(ById[V], FrozenDict[str, V]):

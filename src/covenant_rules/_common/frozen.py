@@ -34,7 +34,7 @@ class FrozenDict(dict[K, V]):
 _EMPTY: FrozenDict[Any, Any] = FrozenDict()
 
 
-def frozen_dict(values: Mapping[K, V]) -> FrozenDict[K, V]:
+def frozen_dict[K, V](values: Mapping[K, V]) -> FrozenDict[K, V]:
     """Return a frozen copy of *values*. Empty ones share one object, since most mappings of a report are empty."""
     return FrozenDict(values) if values else _EMPTY
 

@@ -12,7 +12,6 @@ from functools import wraps
 from typing import Any, TypeVar, cast
 from weakref import ref
 
-F = TypeVar("F", bound=Callable[..., Any])
 Key = TypeVar("Key", bound=Hashable)
 Value = TypeVar("Value")
 
@@ -44,7 +43,7 @@ def memo_of(value: Any) -> dict[object, Any]:
     return memo  # type: ignore[no-any-return]
 
 
-def stand_in(value: Value) -> Value:
+def stand_in[Value](value: Value) -> Value:
     """Return a copy of *value* that a cached result may safely refer to; it is made on the first call.
 
     A value whose cache is a plain dict, such as a criterion, has no such results, and is returned itself.
@@ -59,7 +58,7 @@ def stand_in(value: Value) -> Value:
     return cast("Value", memo.stand_in)
 
 
-def once_per_value(function: F, limit: int = MAX_RESULTS) -> F:
+def once_per_value[F: Callable[..., Any]](function: F, limit: int = MAX_RESULTS) -> F:
     """Cache `function(value, *key)` in the `_memo` of *value*, such as a criterion, a covenant or a bloc.
 
     Unlike `functools.cache` it never hashes the value, and does not keep it alive. The function gets its `stand_in`.
@@ -82,7 +81,7 @@ def once_per_value(function: F, limit: int = MAX_RESULTS) -> F:
     return cast("F", cached)
 
 
-def once_per_row(function: F) -> F:
+def once_per_row[F: Callable[..., Any]](function: F) -> F:
     """Cache like `once_per_value`, with room for each row of points, such as 60 criteria in twelve months."""
     return once_per_value(function, MAX_ROW_RESULTS)
 

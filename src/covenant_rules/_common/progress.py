@@ -5,16 +5,15 @@ from __future__ import annotations
 from collections.abc import Callable, Iterable, Iterator, Sized
 from contextlib import contextmanager
 from contextvars import ContextVar
-from typing import Any, TypeVar
+from typing import Any
 
-T = TypeVar("T")
 # Gets the items of a loop, the key of its activity in progress.toml and their number, and passes the items on.
 Watcher = Callable[[Iterable[Any], str, int | None], Iterable[Any]]
 
 _watcher: ContextVar[Watcher | None] = ContextVar("watcher", default=None)
 
 
-def track_progress(items: Iterable[T], activity: str, total: int | None = None) -> Iterable[T]:
+def track_progress[T](items: Iterable[T], activity: str, total: int | None = None) -> Iterable[T]:
     """Return *items* for one pass, which the watcher follows as *activity*; *total* counts those of an iterator."""
     watcher = _watcher.get()
     if watcher is None:

@@ -100,5 +100,5 @@ def _cause_of_change(
         if comparison.change(name) is not None:
             return _Cause.PLUGIN
         return _Cause.CORRECTION if comparison.is_corrected(name) else None
-    except (ArithmeticError, AttributeError, KeyError, TypeError, ValueError):
+    except ArithmeticError, AttributeError, KeyError, TypeError, ValueError:
         return _Cause.PLUGIN

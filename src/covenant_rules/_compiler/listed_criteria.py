@@ -8,7 +8,7 @@ from datetime import date
 from fractions import Fraction
 from functools import wraps
 from numbers import Real
-from typing import Any, Literal, ParamSpec
+from typing import Any, Literal
 
 from attrs import asdict, evolve
 
@@ -39,10 +39,8 @@ from covenant_rules._engine.model.terms import (
 )
 from covenant_rules._engine.rules.registry import Registry, registry_for
 
-Arguments = ParamSpec("Arguments")
 
-
-def _explaining_unknown_keywords(
+def _explaining_unknown_keywords[**Arguments](
     build: Callable[Arguments, model.Covenant],
 ) -> Callable[Arguments, model.Covenant]:
     """Let *build* say where a keyword belongs that it does not take. A type checker still sees those that it does."""

@@ -13,7 +13,7 @@ from datetime import date
 from enum import StrEnum
 from fractions import Fraction
 from functools import cache, partial
-from typing import TYPE_CHECKING, Any, TypeVar, get_args, get_origin
+from typing import TYPE_CHECKING, Any, get_args, get_origin
 
 import attrs
 from attrs import evolve
@@ -61,10 +61,8 @@ UNKNOWN_CHOICE = "E216"
 REVERSED_DATES = "E300"
 NOT_STATED = "E878"
 
-S = TypeVar("S")
 
-
-def build_from_shape(kind: type[S], shape: object, **own: Any) -> S:
+def build_from_shape[S](kind: type[S], shape: object, **own: Any) -> S:
     """Return an object of the class *kind* with the *own* values, and with each other field that *shape* has too.
 
     A value of None leaves the field to its default. A computed `weight` becomes the fraction that it stands for;
@@ -98,7 +96,7 @@ def fields_by_key(shape: type) -> dict[str, attrs.Attribute[Any]]:
     return {renamed.get(field.name, field.name.rstrip("_")): field for field in written}
 
 
-def structure(
+def structure[S](
     document: Document, shape: type[S], problems: Problems, more: Hooks | None = None
 ) -> S | None:
     """Return *document* as an object of the class *shape*, or None with all that is wrong added to *problems*.

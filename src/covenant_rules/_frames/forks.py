@@ -17,7 +17,7 @@ from functools import cache, lru_cache
 from io import BytesIO
 from pathlib import Path
 from threading import Lock, Thread
-from typing import TypeVar, cast
+from typing import cast
 
 import polars as pl
 
@@ -25,7 +25,6 @@ from covenant_rules._common.diagnostics import CovenantError, diagnostic
 from covenant_rules._common.memo import once_per_value
 from covenant_rules._engine.compiled.covenant import Covenant
 
-Result = TypeVar("Result")
 CANNOT_HAND_OVER = "E774"
 MAX_COVENANTS = 8  # that the helper keeps
 PROBE_SECONDS = 5  # a living polars needs a millisecond
@@ -51,7 +50,7 @@ def _process_with_threads() -> int | None:
     return None if probe.is_alive() else os.getpid()
 
 
-def in_new_process(work: Callable[[], Result]) -> Result:
+def in_new_process[Result](work: Callable[[], Result]) -> Result:
     """Return what *work* gives in another interpreter, which stays for the next call of this process.
 
     `multiprocessing` lets no worker of a pool have children, so it cannot be used.

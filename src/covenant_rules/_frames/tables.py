@@ -176,7 +176,8 @@ class Table:
         row_numbers = rows[ROW].to_numpy()
         if _are_consecutive(row_numbers):
             return self._bloc_by_row[row_numbers[0] : row_numbers[-1] + 1]
-        return self._bloc_by_row.take(row_numbers)
+        blocs: Ints = self._bloc_by_row.take(row_numbers)
+        return blocs
 
     @cached_property
     def names(self) -> pl.DataFrame:

@@ -62,5 +62,5 @@ def file_fingerprint(path: Path) -> str:
             return sha256(path.read_bytes()).hexdigest()
         with path.open("rb") as stream:
             return file_digest(stream, "sha256").hexdigest()
-    except (OSError, ValueError):
+    except OSError, ValueError:
         return ""

@@ -5,7 +5,7 @@ from __future__ import annotations
 import sys
 from collections.abc import Mapping
 from os import PathLike
-from typing import Any, TypeVar
+from typing import Any
 
 from cattrs import Converter
 
@@ -23,8 +23,6 @@ from covenant_rules._load import year_files, year_parts
 from covenant_rules._load.links.structuring import register_links_hooks
 from covenant_rules._load.unstructuring import unstructure
 
-T = TypeVar("T")
-
 FILE_OF: Mapping[type, str] = {
     Covenant: year_files.COVENANT,
     Registrations: year_files.REGISTRATIONS,
@@ -33,7 +31,7 @@ FILE_OF: Mapping[type, str] = {
 }
 
 
-def read(kind: type[T], source: Bloc | Mapping[str, object] | bytes | str | PathLike[str]) -> T:
+def read[T](kind: type[T], source: Bloc | Mapping[str, object] | bytes | str | PathLike[str]) -> T:
     """Return an object of *kind* from a loaded bloc, a dict, the bytes of YAML, or a file.
 
     Keys and types are checked here; names and sums when the object is loaded.

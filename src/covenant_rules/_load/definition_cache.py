@@ -10,7 +10,6 @@ from __future__ import annotations
 import os
 from collections.abc import Callable, Hashable
 from threading import Lock
-from typing import Generic, TypeVar
 
 from attrs import define, field
 
@@ -25,11 +24,9 @@ USUAL_LINES = 20  # of a covenant
 MAX_NEWCOMERS = 2  # that a full cache holds before anybody has asked for them again
 MAX_CHARACTERS = 4_000_000  # of all their texts; memory grows in step with them
 
-Definition = TypeVar("Definition")
-
 
 @define
-class _Entry(Generic[Definition]):
+class _Entry[Definition]:
     """A cached definition. It is None once it is dropped; the key stays, so that a second use is noticed.
 
     Attributes:
@@ -57,7 +54,7 @@ class _Entry(Generic[Definition]):
 
 
 @define(eq=False)
-class DefinitionCache(Generic[Definition]):
+class DefinitionCache[Definition]:
     """Definitions by a key of their texts, each valid for the sectors that it was compiled with.
 
     The entries stand in the order of their last use, and the oldest is evicted first. A program that overflows the

@@ -44,7 +44,7 @@ def without_signers(data: bytes) -> bytes:
         text = decode_text(data, OFFICE)
         # This loader refuses the tabs that `read_office` takes as spaces.
         office = yaml.compose(text.replace("\t", " "), yaml.SafeLoader)
-    except (SpecError, yaml.YAMLError, RecursionError):
+    except SpecError, yaml.YAMLError, RecursionError:
         return data  # no paper is written from such a file, and `papers` names its mistake
     name_spans = {
         (name.start_mark.index, _end_of(name))

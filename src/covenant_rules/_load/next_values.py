@@ -133,7 +133,7 @@ def _a_year_later(match: re.Match[str], *, ends_a_span: bool) -> str:
         if ends_a_span and is_end_of_month:
             return date(day.year + 1, day.month, days_in_new_month).isoformat()
         return date(day.year + 1, day.month, min(day.day, days_in_new_month)).isoformat()
-    except (NumberError, ValueError):
+    except NumberError, ValueError:
         return match[0]
 
 

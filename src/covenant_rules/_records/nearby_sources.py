@@ -124,5 +124,5 @@ def _units_in(results: Json) -> set[tuple[str, str]]:
     """Return the ids and titles in the results of a record; none where it has another shape."""
     try:
         return {(unit["unit"], unit["title"]["vi"]) for unit in results["units"]}
-    except (KeyError, TypeError):
+    except KeyError, TypeError:
         return set()

@@ -81,7 +81,7 @@ class PublicKey:
             return diagnostic("E722", file=file, key=self.shown, given=own_key, signed=signing_key)
         try:
             self.key.verify(bytes.fromhex(signature["value"]), record_hash.encode())
-        except (InvalidSignature, ValueError):
+        except InvalidSignature, ValueError:
             return diagnostic("E723", file=file, key=self.shown)
         if signature["algorithm"] != ALGORITHM:
             return diagnostic("E723", file=file, key=self.shown)
@@ -127,7 +127,7 @@ def _key(load: Callable[[], Any], kind: type, shown: str) -> Any:
 
     try:
         key = load()
-    except (ValueError, TypeError, UnsupportedAlgorithm):
+    except ValueError, TypeError, UnsupportedAlgorithm:
         key = None
     if not isinstance(key, kind):
         word = "PRIVATE KEY" if "Private" in kind.__name__ else "PUBLIC KEY"

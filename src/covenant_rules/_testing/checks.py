@@ -226,7 +226,7 @@ def _value_or_none(formula: Node, row: Mapping[str, Fraction]) -> Fraction | Non
     """Return the exact value of *formula*, or None where it has none, as for a figure beyond its limits."""
     try:
         return evaluate([formula], row)[0]
-    except (CovenantError, ArithmeticError):
+    except CovenantError, ArithmeticError:
         return None
 
 

@@ -100,11 +100,11 @@ class Tape:
 
 
 @st.composite
-def _from_tape(draw: st.DrawFn, make: Callable[[Tape], T]) -> T:
+def _from_tape[T](draw: st.DrawFn, make: Callable[[Tape], T]) -> T:
     return make(Tape(draw))
 
 
-def tape_strategy(make: Callable[[Tape], T]) -> st.SearchStrategy[T]:
+def tape_strategy[T](make: Callable[[Tape], T]) -> st.SearchStrategy[T]:
     """Return the strategy of what *make* makes from a tape."""
     return _from_tape(make)
 

@@ -123,7 +123,7 @@ def loops_for_ever(a: Value, /, *, points: Points) -> Points:
 # Signatures
 
 
-def unknown_annotation(a: "Minutes", /, *, points: Points) -> Points:  # noqa: F821
+def unknown_annotation(a: Minutes, /, *, points: Points) -> Points:  # noqa: F821
     return points
 
 

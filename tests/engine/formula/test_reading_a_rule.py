@@ -2,7 +2,6 @@
 
 import inspect
 import re
-import sys
 from fractions import Fraction
 
 import pytest

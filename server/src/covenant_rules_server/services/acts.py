@@ -40,7 +40,7 @@ def writing(year: Year) -> Iterator[None]:
         with transaction.atomic():
             _lock(year)
             yield
-    except (RefusedError, cr.CovenantError):  # services refuse before they write, so the caches are still right
+    except RefusedError, cr.CovenantError:  # services refuse before they write, so the caches are still right
         raise
     except BaseException:  # after the rollback, the ids in the caches' keys may be given to other acts
         clear_caches()

@@ -36,7 +36,7 @@ class FailedRecord:
             parts = json.loads(record)["parts"]
             covenant = model.read(model.Covenant, parts["covenant.yaml"]["value"].encode())
             units = {unit["unit"]: cr.Text(**unit["title"]) for unit in parts["results"]["value"]["units"]}
-        except (cr.CovenantError, AttributeError, LookupError, TypeError, ValueError):
+        except cr.CovenantError, AttributeError, LookupError, TypeError, ValueError:
             # It is too damaged to give even its names, but the name of a source was made from its title.
             label = (
                 cr.Text(vi="Năm trước", en="Last year") if name == LAST_YEAR else cr.Text.same(name.replace("-", " "))

@@ -74,5 +74,5 @@ def _goes_farther(
             widened |= {other: beyond for other in space.tied_to([name]) if values[other] == limit}
         is_farther = sign * space.value(total, widened) > sign * space.value(total, values)
         return is_farther and space.allows(widened, [name])
-    except (CovenantError, ArithmeticError, ValueError):
+    except CovenantError, ArithmeticError, ValueError:
         return False  # a table, a quotient or a root has no value out there

@@ -42,7 +42,7 @@ def score_folders(
     stage: str | None = None,
     executor: Executor | None = None,
     registry: Registry | None = None,
-) -> Generator[ScoredFolder, None, None]:
+) -> Generator[ScoredFolder]:
     """Yield the rows and diagnostics of many bloc-years. A faulty one raises nothing, and spoils no other.
 
     Test `rows` before reading them: a link, an archive or a folder without a bloc has only a warning.

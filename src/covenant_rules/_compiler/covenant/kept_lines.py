@@ -7,7 +7,7 @@ A use that would get any diagnostic is left to the ordinary compiler, which repo
 
 from __future__ import annotations
 
-from collections.abc import Hashable, Mapping, Sequence
+from collections.abc import Mapping, Sequence
 from typing import TYPE_CHECKING
 
 from attrs import define, evolve, frozen
@@ -262,7 +262,7 @@ def _look_up_or_compile(
 
 
 @once_per_value
-def _ways(_ready: Ready) -> dict[Hashable, _Entry]:
+def _ways(_ready: Ready) -> dict[tuple[object, ...], _Entry]:
     """Return the cache of the ways to use a ready criterion. Its entries never change, so threads may share it."""
     return {}
 
@@ -294,7 +294,9 @@ def _name_of_target(settings: Mapping[str, Scalar], ready: Ready, rule: SlotRule
     return ""
 
 
-def _cache_key(use: _Use, ready: Ready, settings: Mapping[str, Scalar | None]) -> Hashable:
+def _cache_key(
+    use: _Use, ready: Ready, settings: Mapping[str, Scalar | None]
+) -> tuple[object, ...]:
     """Return all that the lines of *ready* depend on."""
     prescribed_settings = None if use.slot_rule is None else tuple(use.slot_rule.items())
     # A legal source may fix the standard points, and then other points need other lines.

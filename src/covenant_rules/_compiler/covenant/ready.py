@@ -10,7 +10,7 @@ from __future__ import annotations
 
 from collections.abc import Mapping, Sequence
 from fractions import Fraction
-from typing import TYPE_CHECKING, Any, TypeVar
+from typing import TYPE_CHECKING, Any
 
 from attrs import evolve, frozen
 
@@ -67,7 +67,6 @@ SUCCEEDED = "W380"
 IDLE_SETTING = "E381"
 NO_LEADER = "E383"
 
-Shape = TypeVar("Shape", shapes.Criterion, shapes.Filling)
 OWN_INDICATOR = "indicator"  # the id of one that no sector ships
 DIRECTIONS = ("higher", "lower")
 UNUSED_KEYS = ("rule", "round_to")
@@ -94,7 +93,7 @@ def use_ready(name: str, kind: Kind, path: PathKey, scope: LineScope) -> Ready |
     return ready
 
 
-def expand(
+def expand[Shape: (shapes.Criterion, shapes.Filling)](
     shape: Shape,
     points: Fraction,
     path: PathKey,
@@ -150,7 +149,9 @@ def expand(
     return expanded, None if shape.use is None else ready
 
 
-def _without_replaced_keys(shape: Shape, path: PathKey, scope: LineScope) -> Shape:
+def _without_replaced_keys[Shape: (shapes.Criterion, shapes.Filling)](
+    shape: Shape, path: PathKey, scope: LineScope
+) -> Shape:
     """Report keys that do nothing beside `use` or `indicator`; drop a criterion's own, and put its bonus in points."""
     scope.problems.add_keys_without_effect(shape, UNUSED_KEYS, path, remedy="idle_ready")
     if not isinstance(shape, shapes.Criterion):
@@ -160,7 +161,7 @@ def _without_replaced_keys(shape: Shape, path: PathKey, scope: LineScope) -> Sha
     return evolve(shape, graded=None, like=None, registered=None, with_=with_)
 
 
-def _checked_combine(
+def _checked_combine[Shape: (shapes.Criterion, shapes.Filling)](
     filled: shapes.Filling, shape: Shape, path: PathKey, problems: Problems
 ) -> Combine | None:
     """Return how the lines are combined: as *shape* says if it adds lines, unless the *filled* definition says it."""
@@ -251,7 +252,7 @@ def title_of(shape: shapes.Criterion | shapes.Filling, ready: Ready) -> Text | N
     return ready.title if is_untitled and ready.title.vi else shape.title
 
 
-def _fit_to_figure(
+def _fit_to_figure[Shape: (shapes.Criterion, shapes.Filling)](
     ready: Ready,
     indicator: Indicator,
     settings: Mapping[str, _Setting],
@@ -278,7 +279,9 @@ def _fit_to_figure(
     return ready, shapes.Indicator(figure, indicator.better)
 
 
-def _ready_for(shape: Shape, path: PathKey, scope: LineScope) -> Ready | None:
+def _ready_for[Shape: (shapes.Criterion, shapes.Filling)](
+    shape: Shape, path: PathKey, scope: LineScope
+) -> Ready | None:
     """Return the ready criterion that *shape* uses, or its own indicator as a sector would declare it."""
     if shape.use is None and shape.indicator is not None:
         return _own_indicator_as_ready(shape.indicator, (*path, "indicator"), scope)

@@ -8,7 +8,7 @@ from __future__ import annotations
 
 from collections.abc import Callable, Sequence
 from fractions import Fraction
-from typing import TYPE_CHECKING, TypeVar
+from typing import TYPE_CHECKING
 
 from attrs import evolve
 
@@ -47,9 +47,6 @@ MEAN_MISSES_POINTS = "E301"
 
 _NOTHING = Fraction(0)
 _MOST = "most"  # the setting that limits the bonus for exceeding a target
-
-_Child = TypeVar("_Child", Content, Criterion)
-_Parent = TypeVar("_Parent", Covenant, Content)
 
 
 def with_standards_of_posts(covenant: Covenant) -> Covenant:
@@ -137,7 +134,9 @@ def _standard_of_total(covenant: Covenant) -> Fraction:
     return _standard(covenant.contents, covenant)
 
 
-def _standard(children: Sequence[_Child], parent: Content | Covenant) -> Fraction:
+def _standard[Child: (Content, Criterion)](
+    children: Sequence[Child], parent: Content | Covenant
+) -> Fraction:
     """Return the sum, the weighted mean or the best of the standard points of some *children* of *parent*."""
     if parent.combine is Combine.BEST_OF:
         return max((child.points for child in children), default=_NOTHING)
@@ -238,14 +237,14 @@ def _content_with_full_mean(content: Content, covenant: Covenant, problems: Prob
     )
 
 
-def _with_full_mean(
-    parent: _Parent,
-    children: Sequence[_Child],
-    accepted: Callable[[_Parent], list[Fraction]],
-    standards_by_post: Callable[[_Parent], list[Fraction]],
+def _with_full_mean[Parent: (Covenant, Content), Child: (Content, Criterion)](
+    parent: Parent,
+    children: Sequence[Child],
+    accepted: Callable[[Parent], list[Fraction]],
+    standards_by_post: Callable[[Parent], list[Fraction]],
     path: PathKey,
     problems: Problems,
-) -> _Parent:
+) -> Parent:
     """Return *parent* such that the mean of its *children* comes to one of the *accepted* points, by default the first.
 
     The ways are tried in this order:
@@ -282,7 +281,9 @@ def _states_weight(part: Content | Criterion, problems: Problems) -> bool:
     return (*places.nodes[part.id], "weight") in places.keys
 
 
-def _added_in_full(children: Sequence[_Child], problems: Problems) -> frozenset[str]:
+def _added_in_full[Child: (Content, Criterion)](
+    children: Sequence[Child], problems: Problems
+) -> frozenset[str]:
     """Return the parts of 0 points that state no weight. Their bonus must not depend on the scale of the weights."""
     if undone("bonus-beside-a-mean-counts") or not any(child.points for child in children):
         return frozenset()
@@ -301,8 +302,8 @@ def _has_bonus_or_penalty(node: Content | Criterion) -> bool:
     return has_line or bool(node.slot and (node.limits.bonus or node.limits.penalty))
 
 
-def _combined(
-    children: Sequence[_Child], combine: Combine, amount: Callable[[_Child], Fraction]
+def _combined[Child: (Content, Criterion)](
+    children: Sequence[Child], combine: Combine, amount: Callable[[Child], Fraction]
 ) -> Fraction:
     """Return the weighted mean of an *amount* of *children* under `mean`, and otherwise its sum."""
     children = scored_among(children)
@@ -337,8 +338,8 @@ def _bonus_of_contents(
     return _bonus_in(covenant, covenant.contents, of_content)
 
 
-def _bonus_in(
-    parent: Content | Covenant, children: Sequence[_Child], bonus: Callable[[_Child], Fraction]
+def _bonus_in[Child: (Content, Criterion)](
+    parent: Content | Covenant, children: Sequence[Child], bonus: Callable[[Child], Fraction]
 ) -> Fraction:
     """Return what each child's *bonus* comes to in *parent*."""
     in_full = averaging_of(parent).in_full

@@ -8,7 +8,7 @@ from __future__ import annotations
 from collections.abc import Callable, Collection
 from datetime import date
 from fractions import Fraction
-from typing import TYPE_CHECKING, TypeVar
+from typing import TYPE_CHECKING
 
 from attrs import evolve
 
@@ -38,8 +38,6 @@ CUTS_A_PERIOD = "E364"
 UNEQUAL_TABLES = "E365"
 COVERS_PART_OF_YEAR = "E366"
 NEVER_IN_FORCE = "W367"
-
-_Part = TypeVar("_Part", Content, Criterion)
 
 
 def check_dates_of_criteria(covenant: Covenant, problems: Problems) -> None:
@@ -94,7 +92,7 @@ def with_tables(
     )
 
 
-def _droppable(part: _Part, lacking: Collection[str]) -> _Part:
+def _droppable[Part: (Content, Criterion)](part: Part, lacking: Collection[str]) -> Part:
     """Return a part that some table is *lacking* like one that some post lacks, so that accounts treat them alike."""
     if part.id not in lacking or part.not_applicable is not None:
         return part

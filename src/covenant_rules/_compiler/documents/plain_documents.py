@@ -57,7 +57,7 @@ def plain_document(
     writer = _Writer(max_values // _VALUES_IN_A_LINE, default)
     try:
         value = writer.mapping(values, (), "")
-    except (_UnusualError, UnicodeError):
+    except _UnusualError, UnicodeError:
         return None
     lines = (*writer.lines, "")
     text = "\n".join(lines)

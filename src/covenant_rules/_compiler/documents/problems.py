@@ -232,7 +232,7 @@ class Document:
         try:
             for key in path:
                 value = value[key]
-        except (LookupError, TypeError):
+        except LookupError, TypeError:
             return []
         return value
 

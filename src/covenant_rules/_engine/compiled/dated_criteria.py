@@ -11,7 +11,7 @@ from __future__ import annotations
 from collections.abc import Iterable, Sequence
 from datetime import date
 from fractions import Fraction
-from typing import Protocol, TypeVar
+from typing import Protocol
 
 from attrs import evolve
 
@@ -26,15 +26,12 @@ class _Dated(Protocol):
     def valid(self) -> Dates: ...
 
 
-_Criterion = TypeVar("_Criterion", bound=_Dated)
-
-
 def has_dates(criteria: Iterable[_Dated]) -> bool:
     """Say whether any of the written or compiled *criteria* is in force only on some days."""
     return any(criterion.valid != ALWAYS for criterion in criteria)
 
 
-def in_force_together(criteria: Sequence[_Criterion]) -> list[list[_Criterion]]:
+def in_force_together[Dated: _Dated](criteria: Sequence[Dated]) -> list[list[Dated]]:
     """Return the *criteria* that are in force at first, and those on each day on which one of them begins."""
     days = sorted({date.min, *(criterion.valid.first or date.min for criterion in criteria)})
     return [[each for each in criteria if each.valid.meets(Dates(day, day))] for day in days]

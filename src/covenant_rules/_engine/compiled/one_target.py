@@ -7,7 +7,6 @@ A line's `bound` holds all its settings. Its `settings` hold only the fixed numb
 from __future__ import annotations
 
 from collections.abc import Mapping
-from typing import TypeVar
 
 from covenant_rules._common.memo import once_per_value
 from covenant_rules._engine.compiled.covenant import Covenant, Criterion, Line
@@ -15,7 +14,6 @@ from covenant_rules._engine.compiled.targets import targets_of
 from covenant_rules._engine.formula.tree import Constant, Symbol
 
 Key = tuple[str, str]  # the id of a line or criterion, and the name of a setting
-_Value = TypeVar("_Value")
 
 
 @once_per_value
@@ -31,7 +29,7 @@ def setting_names(covenant: Covenant) -> Mapping[Key, tuple[Key, ...]]:
     return names
 
 
-def settings_by_line(covenant: Covenant, given: Mapping[Key, _Value]) -> dict[Key, _Value]:
+def settings_by_line[Value](covenant: Covenant, given: Mapping[Key, Value]) -> dict[Key, Value]:
     """Return the *given* settings by (line, setting); that of a criterion goes to each line that shares it."""
     if not given:
         return {}

@@ -9,7 +9,6 @@ from __future__ import annotations
 import re
 from collections import Counter, defaultdict
 from collections.abc import Container, Hashable, Iterable, Mapping, Sequence
-from typing import TypeVar
 
 from covenant_rules._common.names import name_key
 from covenant_rules._engine.compiled.covenant import Covenant, underlying_measures
@@ -17,7 +16,6 @@ from covenant_rules._engine.compiled.titles import without_number_and_points
 from covenant_rules._engine.formula.quantity import declared_title
 from covenant_rules._engine.formula.units_of_measure import last_brackets, split_unit
 
-Key = TypeVar("Key", bound=Hashable)
 Description = tuple[str, ...]
 
 _YEAR = re.compile(r"(?<![\w/.,])(?:năm )?20\d\d(?![\w/])")
@@ -30,7 +28,7 @@ _THRESHOLD = (
 )
 
 
-def pair_by_title(
+def pair_by_title[Key: Hashable](
     old: Mapping[Key, str | Iterable[Sequence[str]]],
     new: Mapping[Key, str | Iterable[Sequence[str]]],
 ) -> dict[Key, Key]:
@@ -59,7 +57,7 @@ def pair_by_title(
     return _pair(_descriptions(old), _descriptions(new), only_sure=True)
 
 
-def pair_by_elimination(
+def pair_by_elimination[Key: Hashable](
     old: Mapping[Key, Iterable[Description]], new: Mapping[Key, Iterable[Description]]
 ) -> dict[Key, Key]:
     """Pair by title, and also the things of a repeated title that are left over on both sides.
@@ -69,7 +67,9 @@ def pair_by_elimination(
     return _pair(_descriptions(old), _descriptions(new), only_sure=False)
 
 
-def with_further_pairs(pairs: Mapping[Key, Key], further: Mapping[Key, Key]) -> dict[Key, Key]:
+def with_further_pairs[Key: Hashable](
+    pairs: Mapping[Key, Key], further: Mapping[Key, Key]
+) -> dict[Key, Key]:
     """Return *pairs*, and those of *further* whose old and new ids are both still unpaired."""
     taken = set(pairs.values())
     free = {key: partner for key, partner in further.items() if partner not in taken}
@@ -169,7 +169,7 @@ def _own_unit_pattern(unit: str) -> str:
     return "|".join(endings)
 
 
-def _pair(
+def _pair[Key: Hashable](
     old: Mapping[Key, set[Description]], new: Mapping[Key, set[Description]], *, only_sure: bool
 ) -> dict[Key, Key]:
     """Return the new id for each old one that can be paired, trying the longest descriptions first.
@@ -188,7 +188,7 @@ def _pair(
     return {key: pairs[key] for key in old if key in pairs}
 
 
-def _descriptions(
+def _descriptions[Key: Hashable](
     things: Mapping[Key, str | Iterable[Sequence[str]]],
 ) -> dict[Key, set[Description]]:
     """Return the descriptions of each thing, in a form that all spellings share."""
@@ -205,7 +205,7 @@ def _comparable(titles: Sequence[str]) -> Description:
     return tuple(map(name_key, titles))
 
 
-def _by_description(
+def _by_description[Key: Hashable](
     things: Mapping[Key, set[Description]], length: int, paired: Container[Key]
 ) -> dict[Description, set[Key]]:
     """Return the things that are not yet *paired*, under each of their descriptions of this *length*."""
@@ -217,7 +217,7 @@ def _by_description(
     return keys
 
 
-def _without_ambiguous(
+def _without_ambiguous[Key: Hashable](
     unpaired: Mapping[Description, set[Key]], things: Mapping[Key, set[Description]], length: int
 ) -> dict[Description, set[Key]]:
     """Return *unpaired* without the descriptions that stand for several different *things* of their edition.
@@ -241,7 +241,7 @@ def _without_ambiguous(
     return kept
 
 
-def _sure_pairs(
+def _sure_pairs[Key: Hashable](
     old: Mapping[Description, set[Key]], new: Mapping[Description, set[Key]]
 ) -> dict[Key, Key]:
     """Return the pairs that some description gives and no other contradicts."""

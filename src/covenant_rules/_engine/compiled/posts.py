@@ -9,7 +9,6 @@ from __future__ import annotations
 from collections import defaultdict
 from collections.abc import Iterable, Mapping, Sequence
 from fractions import Fraction
-from typing import TypeVar
 
 from attrs import evolve
 
@@ -19,12 +18,11 @@ from covenant_rules._engine.compiled.unscored import scored_among
 from covenant_rules._engine.model.terms import Combine, NotApplicable
 
 Posts = Mapping[str, Sequence[str]]  # the ids of each post's own contents and criteria
-_Part = TypeVar("_Part", Content, Criterion)
 # Under `full` and `zero`, another post's part has points of its own.
 _REMOVING = (NotApplicable.DROP, NotApplicable.RESCALE, NotApplicable.RESCALE_SHEET)
 
 
-def dropped_for_other_posts(part: _Part, posts: Posts) -> _Part:
+def dropped_for_other_posts[Part: (Content, Criterion)](part: Part, posts: Posts) -> Part:
     """Return a content or criterion with `drop` if it is some post's own, and says nothing of the other posts."""
     if part.not_applicable is not None or not any(part.id in own for own in posts.values()):
         return part
@@ -36,7 +34,9 @@ def may_be_claimed(part: Content | Criterion) -> bool:
     return part.not_applicable is not None and not part._only_posts_drop  # noqa: SLF001
 
 
-def parts_of_post(parts: Sequence[_Part], post: str, posts: Posts) -> list[_Part]:
+def parts_of_post[Part: (Content, Criterion)](
+    parts: Sequence[Part], post: str, posts: Posts
+) -> list[Part]:
     """Return the contents or criteria that a *post* keeps: all but those of other posts that say `drop`."""
     of_others = set[str]().union(*posts.values()) - set(posts[post])
     dropped = {part.id for part in parts if part.not_applicable is NotApplicable.DROP} & of_others

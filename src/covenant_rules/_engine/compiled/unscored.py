@@ -8,12 +8,9 @@ since forms and papers go by sources.
 from __future__ import annotations
 
 from collections.abc import Sequence
-from typing import TypeVar
 
 from covenant_rules._engine.compiled.covenant import FULL_RULE, Content, Criterion, Item, Line
 from covenant_rules._engine.model.caps import NO_LIMITS
-
-_Node = TypeVar("_Node", bound=Content | Criterion)
 
 
 def is_for_information(node: Content | Criterion | Item) -> bool:
@@ -26,7 +23,7 @@ def is_for_information(node: Content | Criterion | Item) -> bool:
     return isinstance(node, Line) and node.rule.id == FULL_RULE and bool(node.sources)
 
 
-def scored_among(nodes: Sequence[_Node]) -> Sequence[_Node]:
+def scored_among[Node: Content | Criterion](nodes: Sequence[Node]) -> Sequence[Node]:
     """Return the siblings that make up their parent's points, so that a figure for information lowers no mean.
 
     Where there are only such figures, they are returned, and make up 0 points.

@@ -13,7 +13,7 @@ from datetime import date
 from enum import Enum
 from fractions import Fraction
 from functools import cached_property, wraps
-from typing import Any, ParamSpec, TypeVar, cast
+from typing import Any, cast
 
 from attrs import evolve
 
@@ -39,11 +39,8 @@ from covenant_rules._engine.formula.tracer.levels import Level, no_such_level, n
 from covenant_rules._engine.formula.tracer.real_levels import FlexibleLevel, RealLevels
 from covenant_rules._engine.formula.tracer.written import Written, as_written
 
-P = ParamSpec("P")
-R = TypeVar("R")
 
-
-def as_meant(function: Callable[P, R]) -> Callable[P, R]:
+def as_meant[**P, R](function: Callable[P, R]) -> Callable[P, R]:
     """Return a function that runs *function* with exact decimals, and with levels and answers as the engine has them.
 
     >>> from covenant_rules.plugin import Points

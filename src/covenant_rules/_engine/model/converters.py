@@ -22,7 +22,6 @@ from covenant_rules._engine.formula.rounding import RoundingMode
 from covenant_rules._engine.formula.table import Band
 
 T = TypeVar("T")
-Choice = TypeVar("Choice", bound=StrEnum)
 ExactNumber: TypeAlias = int | float | Decimal | Fraction
 
 if TYPE_CHECKING:  # a list may be given, and a tuple is kept
@@ -84,7 +83,7 @@ def to_word(value: str | int) -> str:
     return str(value) if isinstance(value, int) else value
 
 
-def to_member(kind: type[Choice], word: str) -> Choice:
+def to_member[Choice: StrEnum](kind: type[Choice], word: str) -> Choice:
     """Return the member of an enum that *word* names. Each enum has its own converter, for type checkers."""
     if type(word) is kind:
         return word
@@ -123,7 +122,7 @@ def to_rounding_mode(
     return to_member(RoundingMode, word)
 
 
-def to_frozen(value: T) -> T:
+def to_frozen[T](value: T) -> T:
     """Return a copy of a mapping that cannot be changed, with tuples for its lists."""
     if value is None:
         return value
@@ -134,7 +133,7 @@ def to_frozen(value: T) -> T:
     return value
 
 
-def to_tuple(items: Iterable[T]) -> tuple[T, ...]:
+def to_tuple[T](items: Iterable[T]) -> tuple[T, ...]:
     """Return *items* as a tuple; a `str` is not split into letters."""
     if items is None or type(items) is tuple:  # asking for an `Iterable` is slow
         return items

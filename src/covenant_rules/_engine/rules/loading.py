@@ -217,7 +217,7 @@ def _may_mention_group(group: str, package: Distribution) -> bool:
     """Say whether the entry points of a package are, or may be, about *group*."""
     try:
         return group in (package.read_text("entry_points.txt") or "")
-    except (OSError, ValueError):  # ValueError: no UTF-8, so nobody knows
+    except OSError, ValueError:  # ValueError: no UTF-8, so nobody knows
         return True
 
 
@@ -333,7 +333,7 @@ def read_fingerprints(file: Path) -> dict[str, Any] | None:
         if not file.is_file():
             return {}
         return dict(json.loads(file.read_bytes()))
-    except (OSError, TypeError, ValueError):
+    except OSError, TypeError, ValueError:
         return None
 
 

@@ -4,15 +4,13 @@ from __future__ import annotations
 
 from collections.abc import Callable
 from functools import wraps
-from typing import Any, TypeVar, cast
+from typing import Any, cast
 
 from covenant_rules._common.semantics import all_undone, undoing
 from covenant_rules._engine.compiled.covenant import Covenant
 
-_Build = TypeVar("_Build", bound=Callable[..., Any])
 
-
-def as_when_loaded(build: _Build) -> _Build:
+def as_when_loaded[Build: Callable[..., Any]](build: Build) -> Build:
     """Let *build* keep the former rules for the covenant of an old record, also after its replay has ended."""
 
     @wraps(build)
@@ -20,4 +18,4 @@ def as_when_loaded(build: _Build) -> _Build:
         with undoing(all_undone() or covenant._undone):  # noqa: SLF001  (Covenant is public, this is not)
             return build(covenant, *args, **keywords)
 
-    return cast("_Build", with_former_rules)
+    return cast("Build", with_former_rules)

@@ -57,7 +57,7 @@ def straight_pieces(formula: Node, figure: Symbol) -> list[Piece]:
             values = map(Fraction, range(int(limits.high or 0) + 1))
             return [Piece(Band(value, value), _at(formula, figure, value)) for value in values]
         return _pieces(formula, figure, sorted(_cuts(formula, figure, limits)), limits)
-    except (SpecError, _NotStraight):
+    except SpecError, _NotStraight:
         return []
 
 

@@ -132,7 +132,8 @@ def are_known(formula: Plan, inputs: Inputs, row_count: int) -> Mask:
     """Return the rows whose *inputs* earn one number, and no range."""
     limits, example_of_row = _earned(formula, inputs, row_count)
     is_exact = np.array([each.exact is not None for each in limits], bool)
-    return is_exact[example_of_row]
+    exact_rows: Mask = is_exact[example_of_row]
+    return exact_rows
 
 
 def _earned(formula: Plan, inputs: Inputs, row_count: int) -> tuple[list[Interval], Ints]:

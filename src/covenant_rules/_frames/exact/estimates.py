@@ -69,7 +69,7 @@ def estimate(code: Code, args: Sequence[Any], rows: int) -> Estimate:
                     return _selected(*args)
                 case _:
                     return _combined(code, *args)
-    except (FloatingPointError, OverflowError):
+    except FloatingPointError, OverflowError:
         unknown = np.full(rows, np.nan)
         return Estimate(unknown, unknown, 0)
 

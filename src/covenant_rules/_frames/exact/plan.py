@@ -9,7 +9,7 @@ Of a result in `settled_only` nobody needs the range: it is null wherever it is 
 
 from __future__ import annotations
 
-from collections.abc import Callable, Collection, Hashable, Iterator, Mapping, Sequence
+from collections.abc import Callable, Collection, Iterator, Mapping, Sequence
 from contextlib import suppress
 from fractions import Fraction
 from itertools import compress
@@ -104,7 +104,7 @@ class Plan:
             ("symbols", wanted), lambda: symbols(*(self.results[name] for name in wanted))
         )
 
-    def _once(self, key: Hashable, build: Callable[[], Cached]) -> Cached:
+    def _once(self, key: object, build: Callable[[], Cached]) -> Cached:
         """Return the cached value for *key*; the first call builds it."""
         value: Cached | None = self._cache.get(key)
         if value is None:

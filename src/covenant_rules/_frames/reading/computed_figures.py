@@ -125,7 +125,8 @@ def _meant_tails(wholes: Ints, tails: Ints) -> Ints:
     # A number must not move past one that a person could type, or the better of two figures might become the worse.
     typed_below = tails - tails % TYPED_STEP
     typed_above = typed_below + TYPED_STEP
-    return np.clip(meant, typed_below, typed_above)
+    clipped: Ints = np.clip(meant, typed_below, typed_above)
+    return clipped
 
 
 class _Convergents(NamedTuple):

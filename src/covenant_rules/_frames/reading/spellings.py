@@ -102,7 +102,8 @@ def may_repeat(names: pl.Series, blocs: Ints, *, are_usual: bool) -> Mask:
 
     def hashes(rows: slice) -> Ints:
         keys = skeletons(names[rows]) if are_usual else _rewritten(names[rows], as_keys=True)
-        return keys.hash().to_numpy() + blocs[rows].view(np.uint64)
+        with_blocs: Ints = keys.hash().to_numpy() + blocs[rows].view(np.uint64)
+        return with_blocs
 
     if names.is_empty():
         return np.zeros(0, bool)

@@ -291,7 +291,8 @@ def _count_before(keys: Ints, blocs_of_keys: Ints, *, limits: Ints, blocs: Ints)
     """Return for each unit how many *keys* of its own bloc are lower than its limit."""
     # The keys of earlier blocs are all lower too, and so are subtracted.
     in_earlier_blocs = np.searchsorted(np.sort(blocs_of_keys), blocs)
-    return np.searchsorted(np.sort(keys), limits) - in_earlier_blocs
+    counts: Ints = np.searchsorted(np.sort(keys), limits) - in_earlier_blocs
+    return counts
 
 
 def _possible_places(

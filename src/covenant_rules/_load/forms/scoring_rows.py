@@ -19,7 +19,7 @@ from covenant_rules._common.memo import once_per_value
 from covenant_rules._common.names import name_key
 from covenant_rules._common.semantics import undone
 from covenant_rules._engine.compiled.covenant import Content, Covenant, Criterion, Heading
-from covenant_rules._engine.compiled.pairing import Key, pair_by_title
+from covenant_rules._engine.compiled.pairing import pair_by_title
 from covenant_rules._load.scoring_tables.numbering import Label
 from covenant_rules._load.scoring_tables.printed import IN_TITLE, visible_text
 from covenant_rules._load.scoring_tables.rows import PrintedRow, title_of, with_whole_title
@@ -226,7 +226,7 @@ def _parts_below(
     return [(rows, nodes)]
 
 
-def _split_at(items: Sequence[Key], headings: Container[Key]) -> dict[Key, list[Key]]:
+def _split_at[Key](items: Sequence[Key], headings: Container[Key]) -> dict[Key, list[Key]]:
     """Return the *items* that stand between each of the *headings* and the next.
 
     >>> _split_at(["Plan", "Rice", "Area", "Yield", "Fish", "Area"], {"Rice", "Fish"})

@@ -171,7 +171,7 @@ def _read_moment(number: float, clock: Clock, *, since_1904: bool) -> object:
             # A float holds a part of a day only nearly, and spreadsheets count in milliseconds.
             return read_duration(Fraction(round(number * SECONDS_PER_DAY * 1000), 1000), clock)
         return _date_only(from_excel(number, MAC_EPOCH if since_1904 else WINDOWS_EPOCH))
-    except (OverflowError, ValueError):  # Excel shows no date either
+    except OverflowError, ValueError:  # Excel shows no date either
         return BadCell(ERROR_VALUE, "#VALUE!")
 
 

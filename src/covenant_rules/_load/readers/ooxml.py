@@ -10,7 +10,7 @@ import posixpath
 import re
 from collections.abc import Callable, Iterator
 from io import BytesIO
-from typing import Any, TypeVar
+from typing import Any
 from xml.etree.ElementTree import Element, XMLPullParser
 from zipfile import BadZipFile, ZipFile
 
@@ -45,8 +45,6 @@ _OLE = b"\xd0\xcf\x11\xe0"  # the start of an old Office file, or of one with a 
 # Entities may grow without end, and some versions of expat take minutes for a tag of megabytes.
 _LONG_TAG = re.compile(rb"<[^<>]{100000,}")
 _LONG_VALUE = re.compile(rb'="[^"<>]{10000,}"')  # a picture in a drawing; nothing that is read
-
-T = TypeVar("T")
 
 
 @define
@@ -165,7 +163,7 @@ def name_of(element: Element) -> str:
     return element.tag.rpartition("}")[2]
 
 
-def read_package(data: bytes, shown: str, read: Callable[[Package], T]) -> T:
+def read_package[T](data: bytes, shown: str, read: Callable[[Package], T]) -> T:
     """Open a file as a package, and return what *read* makes of it; *shown* is its name in diagnostics.
 
     Raises:
@@ -180,7 +178,7 @@ def read_package(data: bytes, shown: str, read: Callable[[Package], T]) -> T:
         with ZipFile(BytesIO(data)) as archive:
             _check(archive, len(data), whole)
             return read(Package(archive, whole))
-    except (ReportError, MissingPackageError):
+    except ReportError, MissingPackageError:
         raise
     except (NotImplementedError, RuntimeError) as error:  # an odd compression, or a password
         raise ReportError(diagnostic(PROTECTED_OR_OLD, whole)) from error

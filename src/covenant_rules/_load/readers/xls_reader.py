@@ -61,7 +61,7 @@ def read_old_workbook(data: bytes, shown: str) -> tuple[Grid, ...]:
             ignore_workbook_corruption=True,
         )
         return tuple(_Workbook.of(book, shown).grids())
-    except (ReportError, MissingPackageError):
+    except ReportError, MissingPackageError:
         raise
     except Exception as error:  # a damaged record may end in any error
         raise ReportError(diagnostic(PROTECTED_OR_OLD, Span(shown, 1, 1))) from error

@@ -12,7 +12,7 @@ from bisect import bisect_left, bisect_right
 from collections.abc import Callable, Iterator, Mapping, Sequence
 from itertools import islice
 from string import ascii_uppercase
-from typing import NamedTuple, TypeVar
+from typing import NamedTuple
 from xml.etree.ElementTree import Element, fromstring
 from zipfile import BadZipFile
 
@@ -42,8 +42,6 @@ from covenant_rules._load.readers.xlsx_styles import Styles, look_of
 from covenant_rules._load.tabular.grid import TOO_MANY_CELLS, Area, BadCell, CellNumber, Grid
 from covenant_rules._load.tabular.limits import MAX_CELLS, MAX_COLUMNS, MAX_ROWS
 
-T = TypeVar("T")
-
 MAX_MERGED_AREAS = 200_000
 MAX_CELL_LENGTH = 32_767  # Excel shows no more
 _TRUE = ("1", "true")
@@ -55,7 +53,7 @@ _CELLS_AT_ONCE = 500  # more keep the garbage collector busy
 _RichText = Sequence[tuple[str, Look | None]]  # a run without a look has that of its cell
 
 
-def with_workbook(data: bytes, file_name: str, read: Callable[[Workbook], T]) -> T:
+def with_workbook[T](data: bytes, file_name: str, read: Callable[[Workbook], T]) -> T:
     """Return what *read* makes of an open xlsx workbook. Any failure becomes a `ReportError`."""
     return read_package(data, file_name, lambda package: read(Workbook(package)))
 

@@ -55,7 +55,7 @@ def reading_of(criterion: Body, measures: Body, language: Language = "vi") -> st
     """
     try:
         return _Printer.of(criterion, measures, language).text()
-    except (NoSentenceError, CovenantError):
+    except NoSentenceError, CovenantError:
         return None
 
 

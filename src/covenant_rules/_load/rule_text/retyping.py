@@ -381,5 +381,5 @@ def _numerators(line: Body) -> list[str]:
     """Return the measures that a line of shares divides; none for any other line."""
     try:
         return list(line["from"]["actual"]["ratio"]["of"]["sum"])
-    except (KeyError, TypeError):
+    except KeyError, TypeError:
         return []

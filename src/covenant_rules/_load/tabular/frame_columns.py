@@ -77,7 +77,7 @@ def _index_levels(schema: Any) -> list[Any]:
     """Return what pandas noted of its index: the name of a column, or a mapping for a range."""
     try:
         return list(json.loads(schema.metadata[b"pandas"])["index_columns"])
-    except (KeyError, TypeError, ValueError):
+    except KeyError, TypeError, ValueError:
         return []
 
 

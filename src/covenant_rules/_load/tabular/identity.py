@@ -9,7 +9,6 @@ from __future__ import annotations
 import re
 from collections.abc import Iterable, Mapping, Sequence
 from itertools import islice, pairwise
-from typing import TypeVar
 
 from attrs import evolve
 
@@ -20,8 +19,6 @@ from covenant_rules._load.tabular.cells import UNIT
 from covenant_rules._load.tabular.grid import Grid, cell_text
 from covenant_rules._load.tabular.labels import PERSON, STAFF, column_role, is_ditto
 from covenant_rules._load.tabular.vocabulary import Vocabulary
-
-Column = TypeVar("Column")
 
 _WHOLE_NAME = "Họ và tên"
 # `Họ`, `Họ đệm`, `Họ và tên lót`; and `Tên` (given name).
@@ -34,7 +31,7 @@ _SEARCHED_ROWS = 70  # the titles, the header and a sample under it
 _SEARCHED_COLUMNS = 8
 
 
-def name_column(labels: Mapping[Column, str]) -> Column | None:
+def name_column[Column](labels: Mapping[Column, str]) -> Column | None:
     """Return the column that names each row's unit, by its label alone.
 
     People come before their offices, and names before codes.

@@ -110,7 +110,7 @@ class _TaskParser:
                 counts[defects],
                 counts[late],
             )
-        except (KeyError, TypeError):  # a new value, or one that cannot be hashed
+        except KeyError, TypeError:  # a new value, or one that cannot be hashed
             return None
 
     def parse(

@@ -83,5 +83,5 @@ def _year_before(covenant: Mapping[str, Any]) -> str:
     """Return the year before the covenant's first day, or "" where that day is missing or wrong."""
     try:
         return str(date.fromisoformat(covenant["year"]["from"]).year - 1)
-    except (KeyError, TypeError, ValueError):
+    except KeyError, TypeError, ValueError:
         return ""

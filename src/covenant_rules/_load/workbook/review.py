@@ -100,7 +100,7 @@ class ReviewRow:
         try:
             key = json.loads(cells[ROW_KEY].text)
             is_intact = all(isinstance(key[name], expected) for name, expected in types.items())
-        except (KeyError, TypeError, ValueError, RecursionError):
+        except KeyError, TypeError, ValueError, RecursionError:
             is_intact = False
         return cls(cells, key if is_intact else {})
 

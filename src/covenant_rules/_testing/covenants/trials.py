@@ -11,7 +11,7 @@ from collections.abc import Iterator, Mapping, Sequence
 from fractions import Fraction
 from functools import cached_property
 from math import ceil, floor
-from typing import Any, TypeVar
+from typing import Any
 
 from attrs import evolve, frozen
 from hypothesis import strategies as st
@@ -34,7 +34,6 @@ from covenant_rules._load.reports_csv import report_value_text
 
 NO_TARGETS = "E598"
 
-T = TypeVar("T")
 Figures = Mapping[str, Fraction]
 OPEN_END = 1000  # how far a measure without a limit is drawn
 MOST_CHANGES = 4  # to the best or the worst report
@@ -56,7 +55,7 @@ def whole_numbers(draw: st.DrawFn, first: int, last: int) -> int:
     return first
 
 
-def any_of(options: Sequence[T]) -> st.SearchStrategy[T]:
+def any_of[T](options: Sequence[T]) -> st.SearchStrategy[T]:
     """Return the strategy of one of *options*, however many they are."""
     return whole_numbers(0, len(options) - 1).map(options.__getitem__)
 

@@ -108,7 +108,7 @@ class Evaluator:
                 return dict(zip(self._values(keys, scope), self._values(items, scope), strict=True))
             case ast.ListComp(item, loops) | ast.GeneratorExp(item, loops):
                 return tuple(self._comprehension(item, loops, scope))
-            case ast.DictComp(key, item, loops):
+            case ast.DictComp(key, ast.expr() as item, loops):  # `{**each for …}` has no item
                 return dict(self._comprehension(ast.Tuple([key, item]), loops, scope))
             case ast.BinOp(left, op, right):
                 return computed(op, self.operand(left, scope), self.operand(right, scope))

@@ -119,7 +119,7 @@ class Trial:
         for values in samples:
             try:
                 (expected,) = calculation(values)
-            except (ZeroDivisionError, CovenantError):
+            except ZeroDivisionError, CovenantError:
                 continue  # a fault of the formula itself, which its proofs report
             result = self._result(values, table)
             if _differs(result, expected) or (counts_errors and isinstance(result, BaseException)):

@@ -9,9 +9,7 @@ import operator
 from collections.abc import Callable
 from datetime import date, timedelta
 from functools import partial
-from typing import Any, TypeVar
-
-F = TypeVar("F", bound="MayBeDays")
+from typing import Any
 
 DAY = timedelta(days=1)
 WEEK = 7
@@ -55,7 +53,7 @@ def day_attribute(figure: MayBeDays, name: str) -> object | None:
     return methods.get(name)
 
 
-def with_days(figure_class: type[F]) -> type[F]:
+def with_days[F: "MayBeDays"](figure_class: type[F]) -> type[F]:
     """Extend the operators of *figure_class* to dates and durations.
 
     Each operator's method is replaced by a wrapper, which takes a date or a duration as its number of days and notes

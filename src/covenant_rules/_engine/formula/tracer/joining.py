@@ -98,7 +98,7 @@ def _fold_constants(root: Node) -> Node:
             node = Apply(Op.DIVIDE, node.args[:2])
         try:
             return tree.apply(node.op, *node.args, data=node.data)
-        except (ZeroDivisionError, CovenantError):
+        except ZeroDivisionError, CovenantError:
             return node
 
     return rewrite(root, change)

@@ -147,7 +147,7 @@ class Trace:
         self.numpy_place = None
         try:
             result = call()
-        except (_Stop, Exception):
+        except _Stop, Exception:
             # The rule's own error passes on. A failure of the trace is raised below instead.
             if self._failure is None:
                 raise

@@ -108,7 +108,7 @@ def _recompiled(code: CodeType, file: str, source: str) -> CodeType | None:
             return None
         tree = ast.fix_missing_locations(_AsWritten().visit(statement))
         namesakes = _namesakes(code, compile(tree, file, "exec", flags, dont_inherit=True))
-    except (SyntaxError, ValueError, RecursionError):
+    except SyntaxError, ValueError, RecursionError:
         return None
     # The new code is to run with the function's closure, so it must name the same outer variables.
     if position >= len(namesakes) or namesakes[position].co_freevars != code.co_freevars:

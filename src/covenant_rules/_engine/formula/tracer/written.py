@@ -84,9 +84,9 @@ class Written(Fraction, MayBeDays):
     __eq__ = _exactly("__eq__")
     __hash__ = Fraction.__hash__  # type: ignore[assignment]
 
-    def __rpow__(self, base: Any) -> Any:
+    def __rpow__(self, base: Any, modulo: None = None) -> Any:
         base = as_written(base)
-        if not isinstance(base, int | float | Fraction):
+        if modulo is not None or not isinstance(base, int | float | Fraction):
             return NotImplemented
         return as_written(Fraction(base) ** Fraction(self))
 
@@ -135,7 +135,7 @@ class Written(Fraction, MayBeDays):
             return None
         try:
             return date.fromordinal(int(self))
-        except (ValueError, OverflowError):  # a sample may lie outside the calendar
+        except ValueError, OverflowError:  # a sample may lie outside the calendar
             return None
 
     def __str__(self) -> str:
