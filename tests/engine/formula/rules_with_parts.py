@@ -40,6 +40,8 @@ Rate = Annotated[Number, Quantity("percent", low=0, high=100, decimals=1)]
 Count = Annotated[Number, Quantity("count", low=0, high=50)]
 Day = Annotated[date, Quantity("date")]
 WORTH = {"good": 2, "fair": 0.7, "poor": 0}
+FROZEN = frozendict(WORTH)
+FINES = frozendict({0: 0.1, 1: 0.7})
 TIERS = [Tier(90, 2), Tier(50, 0.7)]
 POLICY = Policy()
 log = logging.getLogger("office")
@@ -109,6 +111,8 @@ BODIES = {
     "pair as key": "return {('good', True): 3, ('fair', True): 1}.get((grade, plan), 0) + min(done, 2)",
     "rows": "least, w = {'good': (90, 3), 'fair': (50, 2), 'poor': (0, 1)}[grade]\nreturn w * (rate >= least)",
     "nested tables": "return {True: WORTH, False: {g: w / 2 for g, w in WORTH.items()}}[plan][grade] + min(done, 2)",
+    "frozendict": "return FROZEN[grade] + FINES.get(late, 0.2) * one_if(done in FINES)",
+    "frozendict of its own": "return frozendict(WORTH, poor=0.3)[grade] + min(done, 2)",
     "index": "order = ['poor', 'fair', 'good']\nreturn max(order.index(grade) - order.index(former), 0)",
     "in": "return one_if(grade in {'good', 'fair'}) + one_if(late not in (0, 1)) + one_if(grade != former)",
     "text": "kind = 'good' if rate >= 90 else 'fair'\nreturn WORTH[kind] + one_if(grade.upper() == 'GOOD')",

@@ -82,6 +82,7 @@ def prices_behind_classes(table):
         pass
 
     late, defaults, row, frozen, view = Fault.LATE, Defaults(), Row("each"), Frozen(table), MappingProxyType(table)
+    fixed = frozendict(prices=table)
     return {
         "enum": lambda: Fault.LATE.price,
         "member": lambda: late.price,
@@ -91,6 +92,7 @@ def prices_behind_classes(table):
         "base class": lambda: Inherited.each(),  # noqa: PLW0108
         "frozen dataclass": lambda: frozen.prices["each"],
         "read-only view": lambda: view["each"],
+        "frozendict": lambda: fixed["prices"]["each"],
     }
 
 

@@ -148,7 +148,7 @@ def _ways_to_look_into(value: object) -> list[_Look] | None:
         return _variables_of(value)
     if isinstance(value, type):
         return _members_of(value)
-    if isinstance(value, MappingProxyType):
+    if isinstance(value, frozendict | MappingProxyType):
         return [lambda: [*value, *value.values()]]
     functions = _functions_behind(value)
     if functions is not None:

@@ -37,7 +37,7 @@ from covenant_rules._engine.formula.structure.operators import (
 from covenant_rules._engine.formula.tracer.expression import Expression, build_expression
 from covenant_rules._engine.formula.tree import ONE, Op
 
-_WITHOUT_EFFECT = (abs, date, dict, divmod, math.prod, pow, range, str)
+_WITHOUT_EFFECT = (abs, date, dict, divmod, frozendict, math.prod, pow, range, str)
 _IMMUTABLE = (Expression, str, int, Fraction, date, timedelta)
 
 

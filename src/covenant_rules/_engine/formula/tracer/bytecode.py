@@ -89,7 +89,7 @@ def searched_constants(frame: FrameType | None) -> set[object] | None:
     if current.opname != "CONTAINS_OP" or current.is_jump_target:
         return None
     container, _ = _loaded(before, frame.f_globals, frame.f_locals)
-    if not isinstance(container, set | frozenset | dict):
+    if not isinstance(container, set | frozenset | dict | frozendict):
         return None
     if not all(member is None or isinstance(member, Number | str | Enum) for member in container):
         return None  # the symbol may be part of a tuple that is looked up
@@ -216,7 +216,7 @@ def _members(value: object) -> Sequence[object]:
         return [value.__func__]
     if isinstance(value, partial):
         return [value.func, *value.args]
-    if isinstance(value, dict):
+    if isinstance(value, dict | frozendict):
         return list(value.values())
     if isinstance(value, list | tuple):
         return value

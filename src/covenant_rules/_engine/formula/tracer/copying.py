@@ -47,7 +47,7 @@ _LIBRARY = "covenant_rules"
 _MODULES_WITH_STAND_INS = (_LIBRARY, "builtins", "decimal", "fractions", "math", "statistics")
 _BUILTINS_WITH_STAND_INS = ("int", "float", "type", "isinstance", "round")
 _UNCHANGING = (int, bool, type(None), Written)
-_CONTAINERS = (list, tuple, dict, set, frozenset, MappingProxyType)
+_CONTAINERS = (list, tuple, dict, frozendict, set, frozenset, MappingProxyType)
 
 
 def as_declared(function: Callable[..., Any]) -> Callable[..., Any]:
@@ -140,7 +140,7 @@ class Copier:
             return MethodType(self.copy(value.__func__), value.__self__)
         if kind is BuiltinMethodType and not isinstance(value.__self__, ModuleType):
             # The real `dict.get` would need the hash of a figure, which a symbol may not have.
-            is_dict_get = type(value.__self__) is dict and value.__name__ == "get"
+            is_dict_get = type(value.__self__) in (dict, frozendict) and value.__name__ == "get"
             return stand_ins.getter(value.__self__) if is_dict_get else value
         # Anything else is copied once, so that two names for one object still lead to one object.
         if id(value) not in self._copies:
@@ -218,7 +218,8 @@ class Copier:
     def _container(self, value: Any) -> object:
         """Return a container with copies of the items of *value*; *value* itself if none of them needs one."""
         kind = type(value)
-        is_mapping = kind in (dict, OrderedDict, defaultdict, MappingProxyType)
+        is_read_only = kind in (frozendict, MappingProxyType)
+        is_mapping = is_read_only or kind in (dict, OrderedDict, defaultdict)
         is_named_tuple = issubclass(kind, tuple) and hasattr(kind, "_make")
         if not (is_mapping or is_named_tuple or kind in (list, tuple, set, frozenset)):
             return value  # another subclass, whose constructor is not known
@@ -231,7 +232,7 @@ class Copier:
             keys = copies[: len(value)]
             values = copies[len(value) :]
             # `copy` keeps the class, and the factory of a `defaultdict`.
-            container = {} if kind is MappingProxyType else value.copy()
+            container = {} if is_read_only else value.copy()
             container.clear()
             container.update(zip(keys, values, strict=True))
         else:

@@ -430,7 +430,7 @@ def _is_sought_among_days(item: object, keys: Iterable[object]) -> bool:
 
 def is_in(item: Any, container: Any) -> bool:
     """Return `item in container`; a figure with many values is compared with each key."""
-    has_keys = isinstance(container, AbstractSet | dict)
+    has_keys = isinstance(container, AbstractSet | dict | frozendict)
     if has_keys and (_has_no_hash(item) or _is_sought_among_days(item, container)):
         return _equals_a_key(item, container)
     return key_in(container, item) in container
@@ -438,7 +438,9 @@ def is_in(item: Any, container: Any) -> bool:
 
 def is_in_named_or_literal(item: Any, container: Any) -> bool:
     """Return `item in container` for a container that is written out or named; any figure is compared with each key."""
-    if isinstance(container, AbstractSet | dict) and isinstance(item, Expression | Level):
+    if isinstance(container, AbstractSet | dict | frozendict) and isinstance(
+        item, Expression | Level
+    ):
         return _equals_a_key(item, container)
     return is_in(item, container)
 
@@ -448,7 +450,7 @@ def _equals_a_key(item: object, keys: Iterable[object]) -> bool:
 
     The keys are sorted so that a set gives the same formula in every process.
     """
-    is_dict_or_set = isinstance(keys, dict | set | frozenset)
+    is_dict_or_set = isinstance(keys, dict | frozendict | set | frozenset)
     if is_dict_or_set and isinstance(getattr(type(keys), "__contains__", None), FunctionType):
         # A subclass with its own `in` may hold more than its keys, as a calendar of holidays does.
         note_own_lookup(type(keys).__name__)
