@@ -241,7 +241,12 @@ class Fine(Enum):
     LATE = 2
 
 
+class PriceRow(NamedTuple):
+    each: int
+
+
 PRICES = Prices(2)
+PRICE_ROW = PriceRow(2)
 
 
 def logged_price():
@@ -252,8 +257,8 @@ def logged_price():
 
 @pytest.mark.parametrize(
     "price",
-    [logged_price, lambda: PRICES.each, lambda: Fine.LATE.value, lambda: Prices(2).each],
-    ids=["logger", "dataclass", "enum", "new object"],
+    [logged_price, lambda: PRICES.each, lambda: Fine.LATE.value, lambda: Prices(2).each, lambda: PRICE_ROW.each],
+    ids=["logger", "dataclass", "enum", "new object", "named tuple"],
 )
 @pytest.mark.parametrize("points", [by_load, by_evaluate])
 def test_a_logger_or_a_constant_has_no_rule_traced_again(price, points):

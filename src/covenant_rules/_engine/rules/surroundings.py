@@ -51,6 +51,8 @@ _PURE_PACKAGES = frozenset(
 # The classes of those packages that an author's class may build on, since they hide nothing from `_state_of`.
 _TRANSPARENT = (*_CONSTANTS, *_COLLECTIONS, dict)
 _PACKAGES_WITHOUT_STATE = ("abc", "enum", "typing")
+# The types of what `ABC` and `NamedTuple` put into a class; Python exports neither.
+_BOOKKEEPING = ("_abc_data", "_tuplegetter")
 _OUTWARD_BUILTINS = ("open", "input", "eval", "exec", "globals", "__import__")
 
 _Look = Callable[[], Sequence[object]]
@@ -127,6 +129,8 @@ def _is_tool(value: object) -> bool:
     """Say whether *value* only computes or logs, as `math`, `clamp` and a logger do."""
     logging = sys.modules.get("logging")  # slow to import, and without it there is no logger
     if logging is not None and isinstance(value, logging.Logger | logging.LoggerAdapter):
+        return True
+    if value is tuple.__new__:  # makes each named tuple, and names no module
         return True
     if isinstance(value, FunctionType):
         value = as_declared(value)
@@ -224,12 +228,9 @@ def _members_of(kind: type) -> list[_Look]:
 
 def _may_give_points(name: str, member: object) -> bool:
     """Say whether a member of a class is more than what Python adds, such as a field's place or `__annotations__`."""
-    if name in ("__repr__", "_new_member_", "_value_repr_"):
+    if name in ("__annotate_func__", "__repr__", "_new_member_", "_value_repr_"):
         return False
-    if isinstance(member, MemberDescriptorType) or _package_of(type(member)) in (
-        "_abc",
-        "_collections",
-    ):
+    if isinstance(member, MemberDescriptorType) or type(member).__name__ in _BOOKKEEPING:
         return False
     is_special = name.startswith("_") and name.endswith("_")
     return not is_special or callable(member) or _functions_behind(member) is not None
