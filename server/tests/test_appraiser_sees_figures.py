@@ -204,7 +204,7 @@ class Sequence(Appraisal, RuleBasedStateMachine):
         RuleBasedStateMachine.__init__(self)
         Appraisal.__init__(self, opening.sample)
         self.vouched = deepcopy(opening.vouched)
-        self.savepoint = transaction.savepoint()
+        self.savepoint = transaction.savepoint_create()
         cache.clear()
 
     @initialize(locks=st.sampled_from([True, False]))

@@ -93,7 +93,7 @@ def start(database):
 def play(start, steps):
     """Take steps from a finished year, which is left as it was."""
     machine = copy(start)
-    machine.savepoint = transaction.savepoint()
+    machine.savepoint = transaction.savepoint_create()
     machine.model, machine.deciding = deepcopy((start.model, start.deciding))
     machine.published = {}
     machine.rescaled = set()

@@ -255,7 +255,7 @@ class Sequence(Promises):
         self.compared = opening.compared
         self.logs = deepcopy(opening.logs)
         self.last_figure = opening.last_figure
-        self.savepoint = transaction.savepoint()
+        self.savepoint = transaction.savepoint_create()
         cache.clear()
         for person in self.people.values():
             person.client.cookies.pop("messages", None)

@@ -51,7 +51,7 @@ class YearEditor(RuleBasedStateMachine):
 
     def __init__(self):
         super().__init__()
-        self.savepoint = transaction.savepoint()
+        self.savepoint = transaction.savepoint_create()
         self.was_told = False
         self.published = {}
         self.rescaled = set()  # the report converts last year's figures of these
