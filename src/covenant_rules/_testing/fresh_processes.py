@@ -36,9 +36,10 @@ _USUAL = _Surroundings("1", "C", days_ahead=0)
 _TWO_YEARS_LATER = _Surroundings("20261", "C.UTF-8", days_ahead=800)
 
 # The program that a fresh process runs. Its arguments are the sector, and the days by which to set the clock ahead.
-# `date` stays as it is, since rules may hold dates of just that type. Its `today` asks `time.time`.
+# `date` stays as it is, since rules may hold dates of just that type. Its `today` asks the system and not
+# `time.time`, so it is replaced inside the class, whose attributes Python lets nobody set.
 _PROBE_PROGRAM = """
-import datetime, json, sys, time
+import datetime, gc, json, sys, time
 from covenant_rules._testing.subject import fingerprints, subject
 ahead, now, before = float(sys.argv[2]) * 86400, time.time, set(sys.modules)
 class moment(datetime.datetime):
@@ -46,6 +47,8 @@ class moment(datetime.datetime):
     def now(cls, tz=None): return cls.fromtimestamp(now() + ahead, tz)
     today = now
 if ahead: datetime.datetime, time.time = moment, lambda: now() + ahead
+if ahead: gc.get_referents(vars(datetime.date))[0]["today"] = classmethod(lambda cls: cls.fromtimestamp(time.time()))
+sys._clear_internal_caches()
 sector = subject(sys.argv[1]).sector
 json.dump({"fingerprints": fingerprints(sector), "imported": sorted(set(sys.modules) - before)}, sys.stdout)
 """
