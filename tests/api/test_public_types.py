@@ -37,6 +37,10 @@ def namespace(module_name):
     return names | vars(module)
 
 
+def type_parameters(function):
+    return {parameter.__name__: parameter for parameter in function.__type_params__}
+
+
 def classes_in(annotation, names):
     if isinstance(annotation, str):
         annotation = eval(annotation, names)
@@ -66,7 +70,7 @@ def test_every_type_of_a_signature_is_public():
         kind: name
         for name, function in public_functions()
         for annotation in function.__annotations__.values()
-        for kind in classes_in(annotation, namespace(function.__module__))
+        for kind in classes_in(annotation, namespace(function.__module__) | type_parameters(function))
     }
     assert {"Bloc", "Frame", "Verdict"} <= {kind.__name__ for kind in used}
     assert not [f"{name}: {kind}" for kind, name in used.items() if kind not in classes]

@@ -92,6 +92,7 @@ class Judge:
         import coverage
 
         cover = coverage.Coverage(data_file=None, include=[str(SOURCE / "*")], branch=False, config_file=False)
+        cover.set_option("run:core", "ctrace")  # the default one cannot tell which test reached a line
         seconds = {}
         cover.start()
         for item in tests:

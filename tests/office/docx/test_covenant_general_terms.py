@@ -100,6 +100,7 @@ IN_THE_TABLE_OF_CRITERIA = {
 }
 NAMES = {"id", "title", "source", "covenant", "edition"}
 DECIDES_NOTHING = {
+    awards.Awards: "groups",  # their titles; the members stand in the facts
     covenant.Covenant: "themed",
     covenant.Criterion: "owner wording review documents",
     covenant.Review: "open proposed read confirmed",

@@ -221,7 +221,7 @@ class PolicyWriter:
         if quota.get("within") == "group":
             quota["except_groups"] = [OVERLAPPING_GROUP]
         has_ballot = "passed" in self.names
-        if has_ballot and tape.one_in(3):
+        if has_ballot and tape.one_in(3) and rule != "merit":  # the drawn votes are for units
             quota |= {"order": "votes", "ballot": "vote"}
         if tape.one_in(2):
             quota |= self._share(bases)
