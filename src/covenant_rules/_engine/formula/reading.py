@@ -723,7 +723,7 @@ def _with_unit_of_date(hint: Any) -> Any:
 def _without_alias(hint: Any) -> Any:
     """Return *hint* with the value of `type Count = …` in place of `Count`, unless it has a quantity already."""
     inner, *marks = get_args(hint) if get_origin(hint) is Annotated else (hint,)
-    # By its name, since `typing_extensions` may have a class of its own.
+    # Python 3.11 lacks this class, and `typing_extensions` has its own.
     if type(inner).__name__ != "TypeAliasType" or "quantity" in _marks(hint):
         return hint
     value = _without_alias(inner.__value__)

@@ -417,6 +417,10 @@ class TruthPattern:
         return hash(self.truth)
 
 
+def _has_keys(container: object) -> bool:
+    return isinstance(container, AbstractSet | dict | frozendict)
+
+
 def _has_no_hash(value: object) -> bool:
     if type(value) is tuple:
         return any(map(_has_no_hash, value))
@@ -430,17 +434,14 @@ def _is_sought_among_days(item: object, keys: Iterable[object]) -> bool:
 
 def is_in(item: Any, container: Any) -> bool:
     """Return `item in container`; a figure with many values is compared with each key."""
-    has_keys = isinstance(container, AbstractSet | dict | frozendict)
-    if has_keys and (_has_no_hash(item) or _is_sought_among_days(item, container)):
+    if _has_keys(container) and (_has_no_hash(item) or _is_sought_among_days(item, container)):
         return _equals_a_key(item, container)
     return key_in(container, item) in container
 
 
 def is_in_named_or_literal(item: Any, container: Any) -> bool:
     """Return `item in container` for a container that is written out or named; any figure is compared with each key."""
-    if isinstance(container, AbstractSet | dict | frozendict) and isinstance(
-        item, Expression | Level
-    ):
+    if _has_keys(container) and isinstance(item, Expression | Level):
         return _equals_a_key(item, container)
     return is_in(item, container)
 
