@@ -38,6 +38,7 @@ RELEASES = {
     "94dae621": 22,
     "8d142081": 23,
     "2f993309": 24,
+    "b244b1da": 25,
 }
 LAST = list(RELEASES)[-1]
 PACKAGED = ("pyproject.toml", "src", "plugins", "server")
