@@ -1,7 +1,5 @@
 """Criteria of communes, wards and special zones, the level under the province since 1 July 2025."""
 
-from __future__ import annotations
-
 from covenant_rules.plugin import Sector, hookimpl
 from covenant_rules_communes import (
     classification,

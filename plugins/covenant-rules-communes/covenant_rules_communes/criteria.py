@@ -3,8 +3,6 @@
 A target is the covenant's to give. With `each`, passing it earns a bonus.
 """
 
-from __future__ import annotations
-
 from covenant_rules.plugin import percent_of
 from covenant_rules_communes import sources
 from covenant_rules_communes.sector import communes

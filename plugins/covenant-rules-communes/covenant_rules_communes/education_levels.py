@@ -4,8 +4,6 @@ The sector `districts` says the same of its own levels. It is a package of its o
 must load beside its older releases, which have none of it.
 """
 
-from __future__ import annotations
-
 from collections.abc import Mapping
 from datetime import date
 from typing import Annotated

@@ -4,8 +4,6 @@ The Ministry of Justice divides the 100 points among the five criteria. Its guid
 gives each maximum.
 """
 
-from __future__ import annotations
-
 from datetime import date
 from typing import Annotated
 

@@ -1,7 +1,5 @@
 """What communes report; money in millions of đồng."""
 
-from __future__ import annotations
-
 from covenant_rules_districts.measures import FEW, PEOPLE
 from covenant_rules_districts.sector import districts
 

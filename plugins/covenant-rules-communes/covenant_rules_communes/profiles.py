@@ -6,8 +6,6 @@ Budget, poverty and health insurance are among those that the commune An Châu (
 commune gives its own. Our reading: one bonus point for each 10 % by which revenue grew, five at most.
 """
 
-from __future__ import annotations
-
 from covenant_rules_communes import criteria
 from covenant_rules_communes.sector import communes
 

@@ -1,7 +1,5 @@
 """What `core` cannot say of a commune: tasks with a part that may be late, and what districts were asked before it."""
 
-from __future__ import annotations
-
 from covenant_rules_districts.economy import budget_revenue_growth
 from covenant_rules_districts.safety import traffic
 from covenant_rules_districts.sector import Count, Rate

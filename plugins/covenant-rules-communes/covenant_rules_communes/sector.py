@@ -1,7 +1,5 @@
 """The sector."""
 
-from __future__ import annotations
-
 from covenant_rules.plugin import Sector
 
 communes = Sector(

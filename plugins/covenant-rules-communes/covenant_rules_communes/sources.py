@@ -1,7 +1,5 @@
 """The documents that several modules cite."""
 
-from __future__ import annotations
-
 from datetime import date
 
 from covenant_rules.plugin import Citation

@@ -4,8 +4,6 @@ A commune in especially hard conditions (đặc biệt khó khăn) needs less. E
 lower secondary education can ask for the primary level and for literacy.
 """
 
-from __future__ import annotations
-
 from typing import Annotated
 
 from covenant_rules_districts.measures import RATE, YES_NO

@@ -1,7 +1,5 @@
 """The profile fills the slots of a sheet, and scores a commune that took the place of two."""
 
-from __future__ import annotations
-
 from fractions import Fraction
 from pathlib import Path
 

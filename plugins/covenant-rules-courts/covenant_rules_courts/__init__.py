@@ -1,7 +1,5 @@
 """Criteria of courts, procuracies and civil enforcement in emulation covenants."""
 
-from __future__ import annotations
-
 from covenant_rules.plugin import Sector, hookimpl
 from covenant_rules_courts import (
     assembly_targets,

@@ -3,8 +3,6 @@
 A new indicator needs none. These stay because stored records and forms name their rules and settings.
 """
 
-from __future__ import annotations
-
 from typing import Any
 
 from covenant_rules.plugin import Measure, percent_of

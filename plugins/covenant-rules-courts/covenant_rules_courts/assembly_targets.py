@@ -4,8 +4,6 @@ Resolution 96/2019/QH14 was not read. The cases use the targets that the press r
 gives its own.
 """
 
-from __future__ import annotations
-
 from covenant_rules.plugin import Citation, Measure, Ready, percent_of
 from covenant_rules_courts import _released_lines
 from covenant_rules_courts.base import courts

@@ -1,7 +1,5 @@
 """The sector, the quantities of its rules, and how a target is reached and passed."""
 
-from __future__ import annotations
-
 from fractions import Fraction
 from typing import Annotated, Literal
 

@@ -1,7 +1,5 @@
 """Conciliation and dialogue at court (hòa giải, đối thoại)."""
 
-from __future__ import annotations
-
 from datetime import date
 
 from covenant_rules.plugin import Citation, percent_of

@@ -1,7 +1,5 @@
 """The people's court: cases settled, work grown, judgments quashed."""
 
-from __future__ import annotations
-
 from covenant_rules.plugin import Amount, Number, Points, clamp, percent_of
 from covenant_rules_courts import _released_lines, sources
 from covenant_rules_courts.base import (

@@ -1,7 +1,5 @@
 """The ready criteria that the profiles are made of. Each is declared in the file of its subject."""
 
-from __future__ import annotations
-
 from covenant_rules_courts.court import quashed_criterion as quashed
 from covenant_rules_courts.court import settlement_criterion as settlement
 from covenant_rules_courts.enforcement import ALL_MONEY

@@ -1,7 +1,5 @@
 """Civil enforcement (Thi hành án dân sự): decisions in time, judgments enforced, money recovered."""
 
-from __future__ import annotations
-
 from covenant_rules.plugin import Points, percent_of
 from covenant_rules_courts import _released_lines, sources
 from covenant_rules_courts.base import Missed, Money, Share, ShareTarget, courts, reached, share

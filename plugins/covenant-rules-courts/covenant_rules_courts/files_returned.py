@@ -3,8 +3,6 @@
 The circular says how the rate is counted. It sets no ceiling, so the covenant gives one.
 """
 
-from __future__ import annotations
-
 from datetime import date
 
 from covenant_rules.plugin import Citation, Measure, percent_of

@@ -1,7 +1,5 @@
 """The quantities that the measures of several subjects share."""
 
-from __future__ import annotations
-
 from covenant_rules.plugin import Quantity
 
 CASES = Quantity("count", low=0, high=1_000_000)

@@ -1,7 +1,5 @@
 """The people's procuracy: cases resolved, prosecutions in time and right, zero tolerance."""
 
-from __future__ import annotations
-
 from covenant_rules.plugin import Amount, Points, percent_of
 from covenant_rules_courts import _released_lines, sources
 from covenant_rules_courts.base import (

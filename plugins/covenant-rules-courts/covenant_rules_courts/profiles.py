@@ -8,8 +8,6 @@ The ceiling of 1,16 % quashed is that of 2017 and stays for the years that signe
 targets, which count judgments quashed or amended for subjective reasons; each unit registers them.
 """
 
-from __future__ import annotations
-
 from covenant_rules_courts import assembly_targets, criteria
 from covenant_rules_courts.base import courts
 

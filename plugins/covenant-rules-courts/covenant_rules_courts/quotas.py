@@ -3,8 +3,6 @@
 The articles that were read do not say how a share is rounded, so the award does, and names the base under `of`.
 """
 
-from __future__ import annotations
-
 from datetime import date
 
 from covenant_rules.plugin import Citation

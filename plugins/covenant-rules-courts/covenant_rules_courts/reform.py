@@ -3,8 +3,6 @@
 The article prints no figures for them, so each is a count against the covenant's target.
 """
 
-from __future__ import annotations
-
 from covenant_rules.plugin import Ready
 from covenant_rules_courts import _released_lines, sources
 from covenant_rules_courts.base import courts

@@ -1,7 +1,5 @@
 """The documents that several modules cite."""
 
-from __future__ import annotations
-
 from covenant_rules.plugin import Citation
 
 BLOC_2017 = Citation("Kết quả thi đua Khối số 1 Kiên Giang (02/02/2018)", read="press")

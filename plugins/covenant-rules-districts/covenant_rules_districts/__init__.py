@@ -1,7 +1,5 @@
 """Criteria of districts, from the summing-up of cluster no. 1 and the half-year report of Kiên Giang."""
 
-from __future__ import annotations
-
 from covenant_rules.plugin import Sector, hookimpl
 from covenant_rules_districts import (
     countryside,

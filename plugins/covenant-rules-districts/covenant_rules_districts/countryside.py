@@ -1,7 +1,5 @@
 """Countryside: new-countryside communes and cultural hamlets."""
 
-from __future__ import annotations
-
 from covenant_rules.plugin import Amount, Number, Points, Quantity, percent_of
 from covenant_rules_districts import _released_lines, sources
 from covenant_rules_districts.measures import FEW

@@ -1,7 +1,5 @@
 """The ready criteria that the profiles are made of. Each is declared in the file of its subject."""
 
-from __future__ import annotations
-
 from covenant_rules_districts.countryside import cultural_hamlets_criterion as cultural_hamlets
 from covenant_rules_districts.countryside import new_countryside_criterion as new_countryside
 from covenant_rules_districts.economy import budget_revenue_criterion as budget_revenue

@@ -1,7 +1,5 @@
 """Economy: budget, capital spending, output and trade, visitors."""
 
-from __future__ import annotations
-
 from covenant_rules.plugin import Amount, Points, clamp, percent_of
 from covenant_rules_districts import _released_lines, sources
 from covenant_rules_districts.measures import MONEY, PEOPLE

@@ -1,7 +1,5 @@
 """The quantities that the measures of several subjects share; money is in millions of đồng."""
 
-from __future__ import annotations
-
 from covenant_rules.plugin import Quantity
 
 MONEY = Quantity("money", low=0, high=1_000_000_000, decimals=3)

@@ -4,8 +4,6 @@ Chỉ tiêu giao ước Cụm số 1 Kiên Giang (31/01/2018) counts 22 criteria
 print are `registered`: each district gives its own. Our reading: one bonus point for each 10 % of the plan.
 """
 
-from __future__ import annotations
-
 from covenant_rules_districts import criteria
 from covenant_rules_districts.sector import districts
 

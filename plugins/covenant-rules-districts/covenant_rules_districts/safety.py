@@ -1,7 +1,5 @@
 """Safety: traffic accidents, defence, security; and the political system of content 2."""
 
-from __future__ import annotations
-
 from typing import Annotated, Literal
 
 from covenant_rules.plugin import Amount, Number, Points, Quantity, all_of, any_of

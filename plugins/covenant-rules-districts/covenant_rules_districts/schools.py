@@ -1,7 +1,5 @@
 """Schools and health: drop-out, standards, universal education, disease."""
 
-from __future__ import annotations
-
 from covenant_rules.plugin import Amount, Number, Points
 from covenant_rules_districts import sources
 from covenant_rules_districts.measures import FEW, RATE

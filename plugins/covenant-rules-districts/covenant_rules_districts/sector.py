@@ -3,8 +3,6 @@
 Every excess and growth counts parts of a step: with `per: 1, each: 1` it is the printed percentage.
 """
 
-from __future__ import annotations
-
 from datetime import date
 from typing import Annotated, Literal
 

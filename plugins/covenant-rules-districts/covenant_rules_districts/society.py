@@ -1,7 +1,5 @@
 """Society: jobs, poverty, health insurance."""
 
-from __future__ import annotations
-
 from covenant_rules.plugin import Amount, Number, Points, clamp, percent_of
 from covenant_rules_districts import _released_lines, sources
 from covenant_rules_districts.measures import PEOPLE, RATE

@@ -1,7 +1,5 @@
 """Universal education and literacy of a district, from the levels of its communes."""
 
-from __future__ import annotations
-
 from datetime import date
 from typing import Annotated
 

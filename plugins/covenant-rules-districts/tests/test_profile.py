@@ -1,7 +1,5 @@
 """The profile fills the slots of a sheet, and scores a district from what it reports."""
 
-from __future__ import annotations
-
 from fractions import Fraction
 from pathlib import Path
 

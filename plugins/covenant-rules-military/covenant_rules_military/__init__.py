@@ -1,7 +1,5 @@
 """Criteria of the provincial military command and the border guard in emulation covenants."""
 
-from __future__ import annotations
-
 from covenant_rules.plugin import Sector, hookimpl
 from covenant_rules_military import (
     border,

@@ -1,7 +1,5 @@
 """The border guard's own ground: crime fought, order kept."""
 
-from __future__ import annotations
-
 from covenant_rules.plugin import Points
 from covenant_rules_military import _released_lines, sources
 from covenant_rules_military.base import Below, Count, CountTarget, military, reached

@@ -1,7 +1,5 @@
 """The ready criteria that the profiles are made of. Each is declared in the file of its subject."""
 
-from __future__ import annotations
-
 from covenant_rules_military.border import border_order_criterion as border_order
 from covenant_rules_military.enlistment import enlistment_criterion as enlistment
 from covenant_rules_military.enlistment import recruits

@@ -1,7 +1,5 @@
 """Enlistment: the quota, the volunteers, the handing over of recruits."""
 
-from __future__ import annotations
-
 from covenant_rules.plugin import Amount, Points, Quantity, percent_of
 from covenant_rules_military import _released_lines, sources
 from covenant_rules_military.base import (

@@ -1,7 +1,5 @@
 """Physical fitness of a basic unit, and of a battalion or higher unit."""
 
-from __future__ import annotations
-
 from datetime import date
 from typing import Annotated, Literal
 

@@ -6,8 +6,6 @@ is `registered`: the unit gives it. One bonus point for each percentage point, o
 count, is ours.
 """
 
-from __future__ import annotations
-
 from datetime import date
 
 from covenant_rules_military import criteria

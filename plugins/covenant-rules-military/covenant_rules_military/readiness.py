@@ -1,7 +1,5 @@
 """Readiness: drills, discipline of duty, plans carried out, emulation movements."""
 
-from __future__ import annotations
-
 from covenant_rules.plugin import Amount, Points, percent_of
 from covenant_rules_military import _released_lines, sources
 from covenant_rules_military.base import (

@@ -1,7 +1,5 @@
 """The strength of reserve units (đơn vị dự bị động viên)."""
 
-from __future__ import annotations
-
 from datetime import date
 from typing import Literal
 

@@ -1,7 +1,5 @@
 """The border guard's programme "Nâng bước em đến trường": pupils sponsored, and with how much."""
 
-from __future__ import annotations
-
 from typing import Literal
 
 from covenant_rules.plugin import Amount, Points

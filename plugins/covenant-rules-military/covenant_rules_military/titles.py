@@ -3,8 +3,6 @@
 The article that was read does not say how a share is rounded, so the award does, and names the base under `of`.
 """
 
-from __future__ import annotations
-
 from datetime import date
 
 from covenant_rules.plugin import Citation, Ready, percent_of

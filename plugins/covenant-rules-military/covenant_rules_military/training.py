@@ -1,7 +1,5 @@
 """Training: the programme carried out, and a quality of two levels."""
 
-from __future__ import annotations
-
 from covenant_rules.plugin import Amount, Number, Points, Quantity, percent_of
 from covenant_rules_military import _released_lines, sources
 from covenant_rules_military.base import (

@@ -1,7 +1,5 @@
 """Criteria of inspectorates and justice departments, and of the emulation work that every bloc shares."""
 
-from __future__ import annotations
-
 from covenant_rules.plugin import Sector, hookimpl
 from covenant_rules_oversight import (
     campaigns,

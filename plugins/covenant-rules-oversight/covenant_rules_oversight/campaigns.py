@@ -3,8 +3,6 @@
 No article prints a target for them, so each is a count against the covenant's.
 """
 
-from __future__ import annotations
-
 from covenant_rules.plugin import Citation, Quantity, Ready
 from covenant_rules_oversight import sources
 from covenant_rules_oversight.sector import oversight

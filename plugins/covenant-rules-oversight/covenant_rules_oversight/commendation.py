@@ -1,7 +1,5 @@
 """Commendation: who is awarded, files, and what others say of a unit."""
 
-from __future__ import annotations
-
 from typing import Annotated
 
 from covenant_rules.plugin import Amount, Number, Points, Quantity, equals, maximum, minimum, when

@@ -1,7 +1,5 @@
 """Emulation work of every bloc (content 3): registration, movements, models, reports, exchange."""
 
-from __future__ import annotations
-
 from covenant_rules.plugin import Amount, Points, clamp, minimum
 from covenant_rules_oversight.sector import Count, CountTarget, Days, Value, YesNo, oversight, share
 

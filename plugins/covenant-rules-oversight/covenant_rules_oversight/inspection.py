@@ -1,7 +1,5 @@
 """Inspectorate: wrongdoing found and dealt with, money paid in, complaints resolved."""
 
-from __future__ import annotations
-
 from covenant_rules.plugin import Amount, Points, maximum, minimum, ratio, when
 from covenant_rules_oversight.sector import (
     MOST_OF_A_PLAN,

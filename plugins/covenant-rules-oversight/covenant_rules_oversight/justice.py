@@ -1,7 +1,5 @@
 """Justice departments, and the tasks of theirs that every agency of the bloc shares."""
 
-from __future__ import annotations
-
 from covenant_rules.plugin import Amount, Points, equals, minimum, when
 from covenant_rules_oversight.sector import Count, Mark, Money, Value, oversight, share
 

@@ -1,7 +1,5 @@
 """What inspectorates, justice departments and all members of a bloc report; money in millions of đồng."""
 
-from __future__ import annotations
-
 from covenant_rules.plugin import Quantity
 from covenant_rules_oversight.sector import oversight
 

@@ -1,7 +1,5 @@
 """The nine indicators of one-stop offices (Bộ phận Một cửa), each of 0 to 2 points, and their classes."""
 
-from __future__ import annotations
-
 from datetime import date
 from typing import Annotated, Literal
 

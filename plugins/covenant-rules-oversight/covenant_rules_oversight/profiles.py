@@ -4,8 +4,6 @@ Targets are those that the documents imply: 100 âˆ’ 20 = 80 of the money, 100 âˆ
 one bonus point for each percentage point beyond them.
 """
 
-from __future__ import annotations
-
 from covenant_rules_oversight import criteria
 from covenant_rules_oversight.sector import oversight
 

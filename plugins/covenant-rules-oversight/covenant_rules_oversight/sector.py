@@ -1,7 +1,5 @@
 """The sector, its quantities, and the few pieces of arithmetic that its rules share."""
 
-from __future__ import annotations
-
 from typing import Annotated
 
 from covenant_rules.plugin import Number, Quantity, Sector, ratio

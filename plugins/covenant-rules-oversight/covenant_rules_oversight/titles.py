@@ -3,8 +3,6 @@
 The law was read as it stood before the amendment of October 2026.
 """
 
-from __future__ import annotations
-
 from datetime import date
 from typing import Annotated, Any
 

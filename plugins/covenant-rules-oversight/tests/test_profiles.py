@@ -1,7 +1,5 @@
 """The profiles fill the slots of a sheet, and score a unit from what it reports."""
 
-from __future__ import annotations
-
 from fractions import Fraction
 from pathlib import Path
 

@@ -3,8 +3,6 @@
 Importing a subject's module declares its measures, rules and criteria, so each module is imported here.
 """
 
-from __future__ import annotations
-
 from covenant_rules.plugin import Sector, hookimpl
 from covenant_rules_police import (
     crime,

@@ -1,7 +1,5 @@
 """The sector, the quantities of its rules, and the two readings of a target that is a share."""
 
-from __future__ import annotations
-
 from fractions import Fraction
 from typing import Annotated, Literal
 

@@ -1,7 +1,5 @@
 """The ready criteria that the profiles are made of. Each is declared in the file of its subject."""
 
-from __future__ import annotations
-
 from covenant_rules_police.crime import clearance_criterion as clearance
 from covenant_rules_police.crime import fewer_offences
 from covenant_rules_police.people import identity_cards_criterion as identity_cards

@@ -1,7 +1,5 @@
 """Breaches of regulations (điều lệnh) in a unit, and what they do to its emulation title."""
 
-from __future__ import annotations
-
 from datetime import date
 from typing import Annotated
 

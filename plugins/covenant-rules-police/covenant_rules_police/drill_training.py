@@ -1,7 +1,5 @@
 """Training in drill, arms and martial arts (tập huấn điều lệnh, quân sự, võ thuật), for a unit and a person."""
 
-from __future__ import annotations
-
 from datetime import date
 from fractions import Fraction
 from typing import Literal

@@ -1,7 +1,5 @@
 """Duties and drives: protected events, peak campaigns, emulation movements."""
 
-from __future__ import annotations
-
 from covenant_rules.plugin import Amount, Points
 from covenant_rules_police.base import Below, Count, CountTarget, Value, police, reached
 from covenant_rules_police.measures import CASES

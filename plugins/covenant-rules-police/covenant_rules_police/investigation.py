@@ -1,7 +1,5 @@
 """Serious cases and crime reports. Only the press gives their targets, so the covenant must."""
 
-from __future__ import annotations
-
 from covenant_rules.plugin import Citation, percent_of
 from covenant_rules_police.base import police
 from covenant_rules_police.measures import CASES

@@ -1,7 +1,5 @@
 """Population data: identity cards, and the place of the province in national lists."""
 
-from __future__ import annotations
-
 from typing import Annotated
 
 from covenant_rules.plugin import Number, Points, Quantity, percent_of

@@ -5,8 +5,6 @@ and those that Thi đua Khối Nội chính Nam Định (23/02/2024) names (100 
 percentage point is ours: no document prints it.
 """
 
-from __future__ import annotations
-
 from covenant_rules_police import criteria
 from covenant_rules_police.base import police
 

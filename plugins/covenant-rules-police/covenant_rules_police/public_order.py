@@ -1,7 +1,5 @@
 """Public order: no organised crime, and no hot spots of social evils."""
 
-from __future__ import annotations
-
 from covenant_rules.plugin import Points
 from covenant_rules_police import sources
 from covenant_rules_police.base import Count, police

@@ -3,8 +3,6 @@
 The award that takes one names its base under `of`; the title says which that is.
 """
 
-from __future__ import annotations
-
 from datetime import date
 
 from covenant_rules.plugin import Citation, Ready

@@ -1,7 +1,5 @@
 """The standard "An toàn về an ninh, trật tự" for a commune and for an office or enterprise."""
 
-from __future__ import annotations
-
 from datetime import date
 
 from covenant_rules.plugin import Citation, Measure, Points, ratio

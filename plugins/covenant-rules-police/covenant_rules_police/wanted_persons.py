@@ -1,7 +1,5 @@
 """Wanted persons (đối tượng truy nã) who were caught or persuaded to surrender."""
 
-from __future__ import annotations
-
 from covenant_rules.plugin import Amount, Points, percent_of
 from covenant_rules_police import _released_lines, sources
 from covenant_rules_police.base import (

@@ -7,8 +7,6 @@
 (15.33, 15.13)
 """
 
-from __future__ import annotations
-
 from covenant_rules_communes.classification.scorecards import (
     commune,
     special_zone,

@@ -1,7 +1,5 @@
 """Article 6: the criteria of a commune."""
 
-from __future__ import annotations
-
 from fractions import Fraction
 from typing import Literal
 

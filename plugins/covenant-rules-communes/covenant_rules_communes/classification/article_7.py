@@ -1,7 +1,5 @@
 """Article 7: the criteria of a ward."""
 
-from __future__ import annotations
-
 from fractions import Fraction
 
 from covenant_rules_districts.sector import Count, YesNo

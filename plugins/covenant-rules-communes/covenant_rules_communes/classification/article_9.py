@@ -1,7 +1,5 @@
 """Article 9: priority points, of which only the highest count."""
 
-from __future__ import annotations
-
 from covenant_rules_communes.classification import figures as f
 from covenant_rules_communes.classification import titles
 from covenant_rules_communes.classification.clauses import Line, at_least, beyond, clause, if_so

@@ -1,7 +1,5 @@
 """The few forms in which Decree 307/2025 gives points, and how one of its clauses becomes a ready criterion."""
 
-from __future__ import annotations
-
 from collections.abc import Mapping, Sequence
 from datetime import date
 from typing import Any

@@ -1,7 +1,5 @@
 """What Decree 307/2025 asks of a commune, a ward or a special zone, as on 31 December of the year before."""
 
-from __future__ import annotations
-
 from covenant_rules_districts.measures import PEOPLE, RATE, YES_NO
 
 from covenant_rules.plugin import Measure, Quantity

@@ -1,7 +1,5 @@
 """Articles 4 and 8: the four scorecards, and the classes that their points give."""
 
-from __future__ import annotations
-
 from collections.abc import Mapping
 from types import ModuleType
 from typing import Any

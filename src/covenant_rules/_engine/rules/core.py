@@ -4,8 +4,6 @@ A covenant gives a rule's settings under `with:`, and its figures under `from:`.
 full points. A number such as R5 names an example in `specs/rule-forms/`.
 """
 
-from __future__ import annotations
-
 from typing import Annotated, Literal
 
 from covenant_rules._common.semantics import CORE_FORMULAS, undone
