@@ -12,7 +12,6 @@ from collections import defaultdict
 from collections.abc import Iterator, Mapping, Sequence
 from enum import StrEnum
 from fractions import Fraction
-from typing import TYPE_CHECKING
 
 from attrs import evolve, frozen
 
@@ -33,12 +32,10 @@ from covenant_rules._engine.scoring.steps import OVERALL, Step
 from covenant_rules._explain.advice.rescoring import POINTS_ROOT, SharedFormulas, UnitValues
 from covenant_rules._explain.advice.search import FigureSearch, Holds
 from covenant_rules._load.reports.outliers import find_outliers
-
-if TYPE_CHECKING:
-    from covenant_rules._common.language import Text
-    from covenant_rules._engine.compiled.covenant import Content, Covenant, Criterion, Line
-    from covenant_rules._engine.formula.quantity import Quantity
-    from covenant_rules._engine.scoring.scorecard import Scorecard
+lazy from covenant_rules._common.language import Text
+lazy from covenant_rules._engine.compiled.covenant import Content, Covenant, Criterion, Line
+lazy from covenant_rules._engine.formula.quantity import Quantity
+lazy from covenant_rules._engine.scoring.scorecard import Scorecard
 
 MOST_VALUES = 128  # of a figure without a proved direction, for each of them to be tried
 MOST = "most"

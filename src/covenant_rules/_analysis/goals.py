@@ -9,7 +9,6 @@ from bisect import bisect_left
 from collections.abc import Iterator, Mapping, Sequence
 from fractions import Fraction
 from functools import cached_property
-from typing import TYPE_CHECKING
 
 from attrs import evolve, frozen
 
@@ -30,12 +29,11 @@ from covenant_rules._engine.scoring.standing import Position, Result, Standings
 from covenant_rules._explain.advice.requirements import requirement_of
 from covenant_rules._explain.advice.rescoring import POINTS_ROOT, UnitValues
 from covenant_rules._explain.advice.search import FigureSearch, figure_searches
-
-if TYPE_CHECKING:
-    from covenant_rules._common.language import Text
-    from covenant_rules._engine.formula.quantity import Quantity
-    from covenant_rules._engine.model.policy import ClassRule
-    from covenant_rules._engine.scoring.scorecard import Scorecard
+lazy from covenant_rules._common.language import Text
+lazy from covenant_rules._engine.awards.conclude import apply_policy
+lazy from covenant_rules._engine.formula.quantity import Quantity
+lazy from covenant_rules._engine.model.policy import ClassRule
+lazy from covenant_rules._engine.scoring.scorecard import Scorecard
 
 MOST_CHANGES = 3
 
@@ -198,8 +196,6 @@ class _Seeker:
         """Whether the unit has the class that is sought, or a better one; true of other goals."""
         if self.goal.class_id is None:
             return True
-        from covenant_rules._engine.awards.conclude import apply_policy  # noqa: PLC0415  (only classes need it)
-
         return apply_policy(self.standings).classes[self.unit] in {rule.id for rule in self.classes}
 
     @cached_property

@@ -18,6 +18,7 @@ from random import Random
 from typing import Any, TypeVar
 
 from attrs import astuple, frozen
+lazy import polars as pl
 
 from covenant_rules._analysis.assumptions import Assumption, Draws, assumption_errors, steps
 from covenant_rules._analysis.scenario_totals import COMPARED, ScenarioTotals, Totals, as_intervals
@@ -188,8 +189,6 @@ class Scenarios:
 
 def _exact_column(values: Sequence[Fraction | None]) -> Any:
     """Return exact numbers as a column of decimals, or of text where one of them has no decimal form."""
-    import polars as pl  # noqa: PLC0415
-
     texts = pl.Series(
         [None if value is None else exact_text(value) for value in values], dtype=pl.String
     )

@@ -6,6 +6,8 @@ from collections.abc import Iterable
 from functools import cache
 from typing import Any, TypeVar
 
+lazy import yaml
+
 from covenant_rules._common.diagnostics import UnknownIdError, unknown_name_diagnostic
 from covenant_rules._common.frozen import FrozenDict
 from covenant_rules._common.names import unit_id
@@ -51,8 +53,6 @@ class FrozenById(ById[V], FrozenDict[str, V]):
 @cache
 def dump_as_dict() -> None:
     """Let PyYAML write a `ById` as a plain dict; it chooses by the exact type, and so knows no subclass."""
-    import yaml  # noqa: PLC0415  (most of the engine needs no YAML)
-
     for dumper in (yaml.SafeDumper, yaml.Dumper):
         # A dumper shares this table with its subclasses and with its twin in C.
         dumper.yaml_representers[ById] = dumper.yaml_representers[dict]

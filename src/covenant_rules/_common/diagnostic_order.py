@@ -4,11 +4,9 @@ from __future__ import annotations
 
 from collections.abc import Iterable, Iterator
 from pathlib import PurePath
-from typing import TYPE_CHECKING
 
-if TYPE_CHECKING:
-    from covenant_rules._common.diagnostics import Diagnostic
-    from covenant_rules._common.language import Text
+lazy from covenant_rules._common.diagnostics import Diagnostic
+lazy from covenant_rules._common.language import Text
 
 MISSING_TARGET = "W410"
 _UNUSABLE_PLUGIN = "E205"

@@ -6,12 +6,8 @@ line. A value that a program gave has a `path` instead, such as `contents[0].poi
 
 from __future__ import annotations
 
-from typing import TYPE_CHECKING
-
 from covenant_rules._common.display import sanitised, terminal_width
-
-if TYPE_CHECKING:
-    from covenant_rules._common.diagnostics import Span
+lazy from covenant_rules._common.diagnostics import Span
 
 _WIDEST_EXCERPT = 160  # characters
 _CONTEXT_BEFORE = 20  # characters that a cut line keeps before the fault, at least

@@ -5,6 +5,7 @@ from __future__ import annotations
 from collections.abc import Mapping
 from functools import cache
 from typing import Any
+lazy import tomllib
 
 from attrs import frozen
 
@@ -38,8 +39,6 @@ class Template:
 @cache
 def catalogue() -> Mapping[str, Template]:
     """Return every code of `catalogue/messages` with its templates."""
-    import tomllib  # noqa: PLC0415  (nobody asks for words where nothing is wrong)
-
     templates = {}
     for topic in CATALOGUE.joinpath("messages").glob("*.toml"):
         for code, entry in tomllib.loads(topic.read_text(encoding="utf-8")).items():

@@ -10,7 +10,6 @@ from __future__ import annotations
 from collections import Counter
 from collections.abc import Iterable, Iterator, Mapping, Sequence
 from pathlib import PurePath
-from typing import TYPE_CHECKING
 
 from covenant_rules._common.diagnostic_order import (
     MISSING_TARGET,
@@ -21,9 +20,7 @@ from covenant_rules._common.diagnostic_order import (
 from covenant_rules._common.display import LONGEST_LIST, sanitised, truncated_list
 from covenant_rules._common.excerpts import excerpt_lines, row_label
 from covenant_rules._common.language import Language, Text, key_for_count, say, word
-
-if TYPE_CHECKING:
-    from covenant_rules._common.diagnostics import Diagnostic
+lazy from covenant_rules._common.diagnostics import Diagnostic
 
 MAX_PROBLEMS = 100  # errors at once; more are read by nobody, and take long
 MOST_ALIKE = 3  # diagnostics of one kind that are printed in full

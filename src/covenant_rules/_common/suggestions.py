@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from bisect import bisect
 from collections.abc import Iterable
+lazy import difflib
 
 LONGEST_NAME = 80  # characters; a longer name is not compared, and is cut where it is shown
 MOST_COMPARED = 200  # known names; of a longer list only the neighbours are compared
@@ -18,8 +19,6 @@ def did_you_mean(name: str, known: Iterable[str]) -> str | None:
     >>> did_you_mean("revnue", ["late", "revenue"])
     'revenue'
     """
-    import difflib  # noqa: PLC0415  (only where a name is wrong)
-
     if len(name) > LONGEST_NAME:
         return None
     names = sorted(known)

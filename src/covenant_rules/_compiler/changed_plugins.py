@@ -9,16 +9,15 @@ from collections import defaultdict
 from collections.abc import Iterator
 from enum import Enum
 from functools import lru_cache
-from typing import TYPE_CHECKING, Any
+from typing import Any
 
 from covenant_rules._common.language import word
 from covenant_rules._common.semantics import REAL_VALUES, is_replay
 from covenant_rules._engine.rules.definitions import INDICATOR, USE, definition_id
-
-if TYPE_CHECKING:
-    from covenant_rules._compiler.covenant.scope import LineScope
-    from covenant_rules._engine.rules.loading import Committed, Plugin
-    from covenant_rules._engine.rules.registry import Registry
+lazy from covenant_rules._compiler.covenant.scope import LineScope
+lazy from covenant_rules._engine.rules.loading import Committed, Plugin
+lazy from covenant_rules._engine.rules.published import Comparison
+lazy from covenant_rules._engine.rules.registry import Registry
 
 CHANGED_PLUGIN = "W206"
 
@@ -93,8 +92,6 @@ def _cause_of_change(
         return _Cause.PLUGIN
     sector = registry.sector(sector_id)
     assert sector is not None
-    from covenant_rules._engine.rules.published import Comparison  # noqa: PLC0415
-
     comparison = Comparison(sector, committed.entries, registry)
     try:
         if comparison.change(name) is not None:

@@ -10,11 +10,13 @@ from __future__ import annotations
 from collections.abc import Callable, Iterator, Sequence
 from fractions import Fraction
 from functools import reduce
-from typing import TYPE_CHECKING
 
 import polars as pl
 import pyarrow as pa
 from attrs import evolve
+lazy from pyspark.sql import Column, DataFrame, Row, Window
+lazy from pyspark.sql import functions as F  # noqa: N812
+lazy from pyspark.sql.pandas.types import from_arrow_schema, to_arrow_schema
 
 from covenant_rules._common.diagnostics import MAX_PROBLEMS, ReportError, diagnostic
 from covenant_rules._common.language import Language
@@ -43,9 +45,6 @@ from covenant_rules._load.tabular.cells import BLOC, DEFAULT_STAGE, MEASURE, STA
 from covenant_rules._load.tabular.identity import name_column
 from covenant_rules._load.tabular.labels import PERIOD, column_role, stage_id
 from covenant_rules._load.tabular.vocabulary import Vocabulary
-
-if TYPE_CHECKING:
-    from pyspark.sql import Column, DataFrame, Row
 
 ORDER = "#order"
 KEY = "#key"
@@ -209,8 +208,6 @@ def _stray_tasks(request: Request, figures: DataFrame, tasks: DataFrame | None =
 
 def _with_strays_refused(rows: DataFrame, strays: Sequence[Row], *, strict: bool) -> DataFrame:
     """Return *rows* such that each unit with stray tasks is refused, since their sums would pass for a namesake's."""
-    from pyspark.sql import functions as F  # noqa: N812, PLC0415
-
     if not strays:
         return rows
     if strict:
@@ -246,8 +243,6 @@ def _score_on_cluster(
     to_output: Callable[[ScoredFrame], pa.Table],
 ) -> DataFrame:
     """Score *rows* in the partitions that *key* gives them."""
-    from pyspark.sql.pandas.types import from_arrow_schema, to_arrow_schema  # noqa: PLC0415
-
     names = rows.columns
     registrations = request.bloc.registrations
     bloc_column = _column_of(BLOC, rows, request)
@@ -295,8 +290,6 @@ def _score_part(table: pa.Table, request: Request) -> ScoredFrame:
 
 def _telling_rates(df: DataFrame, request: Request) -> dict[str, list[Fraction]]:
     """Return by measure the per cents that show its scale: the extremes above 1, a bare 1, and the greatest below."""
-    from pyspark.sql import functions as F  # noqa: N812, PLC0415
-
     vocabulary = Vocabulary.of(request.bloc)
     names = df.columns
     measure, value = _column_of(MEASURE, df, request), _column_of(VALUE, df, request)
@@ -334,8 +327,6 @@ def _with_plain_strings(output: pa.Table) -> pa.Table:
 
 def _partitioned(df: DataFrame, key: Column | None) -> DataFrame:
     """Return *df* numbered, the rows of each *key* in one partition and in their order; without a key, all in one."""
-    from pyspark.sql import functions as F  # noqa: N812, PLC0415
-
     # Moving rows between partitions loses their order, which may break ties, so it is noted and restored.
     rows = numbered(df).withColumn(ORDER, F.monotonically_increasing_id())
     rows = rows.repartition(1) if key is None else rows.withColumn(KEY, key).repartition(KEY)
@@ -348,9 +339,6 @@ def _partition_key(rows: DataFrame, tables: Sequence[DataFrame], request: Reques
     The *tables* are the figures and any tasks, from which *rows* were made. Blocs that must be scored together
     all get the key null.
     """
-    from pyspark.sql import Window  # noqa: PLC0415
-    from pyspark.sql import functions as F  # noqa: N812, PLC0415
-
     bloc = _column_of(BLOC, rows, request)
     # A registered unit may have only one row. To see a second one under another bloc, all must be in one partition.
     if bloc is None or request.bloc.registrations:
@@ -377,8 +365,6 @@ def _blocs_of_moved_units(df: DataFrame, request: Request) -> list[str]:
 
     Only together can these be judged to be namesakes, or one unit that has moved.
     """
-    from pyspark.sql import functions as F  # noqa: N812, PLC0415
-
     bloc, stage, measure, period = (
         _column_of(role, df, request) for role in (BLOC, STAGE, MEASURE, PERIOD)
     )
@@ -403,8 +389,6 @@ def _blocs_of_moved_units(df: DataFrame, request: Request) -> list[str]:
 
 def _units_and_blocs(df: DataFrame, request: Request) -> DataFrame:
     """Return the `UNIT` of each row, and the `KEY` of its bloc, which is null if it names none."""
-    from pyspark.sql import functions as F  # noqa: N812, PLC0415
-
     bloc = _column_of(BLOC, df, request)
     key = rough_key(df, bloc) if bloc else F.lit(None).cast("string")
     return numbered(df).select(_unit_names(df, request).alias(UNIT), key.alias(KEY))
@@ -415,8 +399,6 @@ def _blocs_of_unclear_namesakes(members: DataFrame) -> list[str]:
 
     Whose row that is can be settled only beside all these namesakes.
     """
-    from pyspark.sql import functions as F  # noqa: N812, PLC0415
-
     names = members.distinct().withColumn(UNIT, _exact_key(F.col(UNIT))).groupBy(UNIT)
     blocs = names.agg(F.collect_set(KEY).alias("blocs"), F.max(F.isnull(KEY)).alias("has_blank"))
     unclear = blocs.where(F.col("has_blank") & (F.size("blocs") > 1))
@@ -425,8 +407,6 @@ def _blocs_of_unclear_namesakes(members: DataFrame) -> list[str]:
 
 def _unit_names(df: DataFrame, request: Request) -> Column:
     """Return the names of the units once *df* is numbered; blanks if no column is known to hold them."""
-    from pyspark.sql import functions as F  # noqa: N812, PLC0415
-
     measures = request.year_covenant.measures
     column = name_column({name: name for name in df.columns if name not in measures})
     return text_at(df.columns.index(column)) if column else F.lit("")
@@ -434,8 +414,6 @@ def _unit_names(df: DataFrame, request: Request) -> Column:
 
 def _exact_key(names: Column) -> Column:
     """Return what all spellings of a name share, and no other name. This runs Python, unlike `rough_key`."""
-    from pyspark.sql import functions as F  # noqa: N812, PLC0415
-
     # Without `useArrow`, Spark tries to read the kind of function from its type hints, and warns.
     return F.udf(name_key, "string", useArrow=False)(names)
 

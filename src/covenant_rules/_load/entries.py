@@ -42,6 +42,7 @@ from covenant_rules._load.tabular.labels import TASK_NUMBERS
 from covenant_rules._load.tabular.task_lists import SUMS, Task, total_rows
 from covenant_rules._load.tabular.values import may_be_thousands, parse_value
 from covenant_rules._load.tabular.vocabulary import Vocabulary
+lazy from covenant_rules._load.carrying import carry_reports
 
 
 @frozen
@@ -142,8 +143,6 @@ def read_entries(
     filled = attach_reports(bloc, cells, problems)
     if carry and errors_among(problems):  # try it again as an outdated form
         problems = Findings()
-        from covenant_rules._load.carrying import carry_reports  # noqa: PLC0415  (slow to import)
-
         filled, cells = carry_reports(bloc, source, problems)
     # Stored rows no longer show their doubt, so the refusals of all stages count.
     errors = errors_among(problems)

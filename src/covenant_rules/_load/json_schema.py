@@ -15,7 +15,7 @@ from datetime import date
 from decimal import Decimal
 from enum import Enum
 from fractions import Fraction
-from typing import TYPE_CHECKING, Annotated, Any, Literal, get_args, get_origin
+from typing import Annotated, Any, Literal, get_args, get_origin
 
 import attrs
 from attrs import frozen
@@ -61,10 +61,8 @@ from covenant_rules._engine.model.policy import (
 )
 from covenant_rules._engine.model.terms import REGISTERED, Id, Slot, Whole
 from covenant_rules._engine.scoring.evidence import AGGREGATES, MERGES
-
-if TYPE_CHECKING:
-    from covenant_rules._engine.rules.registry import Registry
-    from covenant_rules._engine.rules.rule import Rule
+lazy from covenant_rules._engine.rules.registry import Registry
+lazy from covenant_rules._engine.rules.rule import Rule
 
 FileName = Literal["covenant", "registrations", "awards", "links"]
 Schema = dict[str, Any]

@@ -9,7 +9,7 @@ from __future__ import annotations
 
 import re
 from collections.abc import Callable, Iterable, Iterator, Mapping
-from typing import TYPE_CHECKING, Any
+from typing import Any
 
 from covenant_rules._common.diagnostics import Diagnostic, Span, diagnostic
 from covenant_rules._compiler.documents.problems import Document, PathKey, Places
@@ -17,9 +17,8 @@ from covenant_rules._engine.model.values import python_values
 from covenant_rules._load.reports.covers import Key
 from covenant_rules._load.tabular.cells import INVALID, Cell, expand_bundles
 from covenant_rules._load.tabular.grid import Grid
-
-if TYPE_CHECKING:
-    from covenant_rules._engine.model.links import Links
+lazy from covenant_rules._engine.model.links import Links
+lazy from covenant_rules._load.links.structuring import THIS_YEAR
 
 NUMBER_MOVED = "E934"
 
@@ -70,8 +69,6 @@ def check_moved_in_file(document: Document | None, places: Places) -> Iterator[D
 
 def check_moved_in_links(links: Links, places: Places, moved: MovedNumbers) -> Iterator[Diagnostic]:
     """Refuse moved numbers in links that take points of this very year; another year has numbers of its own."""
-    from covenant_rules._load.links.structuring import THIS_YEAR  # noqa: PLC0415  (few years have links)
-
     own_sources = {name for name, source in links.sources.items() if source.path in THIS_YEAR}
     for section, linked in (("figures", links.figures), ("groups", links.groups)):
         for name, link in linked.items():

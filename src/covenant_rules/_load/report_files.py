@@ -9,7 +9,6 @@ from __future__ import annotations
 from collections.abc import Iterable, Iterator, Sequence, Sized
 from itertools import islice
 from pathlib import Path
-from typing import TYPE_CHECKING
 
 from covenant_rules._common.diagnostics import CovenantError, Diagnostic, Span, diagnostic
 from covenant_rules._common.language import fold_for_search
@@ -37,10 +36,13 @@ from covenant_rules._load.tabular.limits import MAX_TEXT_BYTES
 from covenant_rules._load.tabular.namesakes import with_namesakes_apart
 from covenant_rules._load.tabular.row_objects import is_frame, is_list_of_rows
 from covenant_rules._load.tabular.vocabulary import Vocabulary
-
-if TYPE_CHECKING:
-    from covenant_rules._engine.compiled.bloc import Bloc
-    from covenant_rules._load.tabular.grid import Grid
+lazy from covenant_rules._engine.compiled.bloc import Bloc
+lazy from covenant_rules._load.forms import filled_forms, form_reader
+lazy from covenant_rules._load.forms.scoring_table import read_scoring_tables
+lazy from covenant_rules._load.tabular import arrow_blocks, csv_blocks, long_tables
+lazy from covenant_rules._load.tabular.grid import Grid
+lazy from covenant_rules._load.tabular.rows import file_cells
+lazy from covenant_rules._load.tabular.tables import MAX_TITLE_ROWS
 
 EMPTY_FOLDER = "E931"
 
@@ -190,14 +192,9 @@ def read_form_or_scores(
 ) -> Iterable[Cell] | None:
     """Return the cells of a filled form, or else of scoring tables; None if the *grids* are neither."""
     is_office_file = any(grid.sheet for grid in grids)  # a workbook or a document
-    if is_office_file and any(map(_has_mark_of_form, grids)):
-        from covenant_rules._load.forms import filled_forms, form_reader  # noqa: PLC0415  (slow to import)
-
-        if filled_forms.is_form(grids):
-            return form_reader.read_form(grids, bloc, problems)
+    if is_office_file and any(map(_has_mark_of_form, grids)) and filled_forms.is_form(grids):
+        return form_reader.read_form(grids, bloc, problems)
     if any(map(_speaks_of_points, grids)):
-        from covenant_rules._load.forms.scoring_table import read_scoring_tables  # noqa: PLC0415  (slow to import)
-
         return read_scoring_tables(grids, bloc, problems)
     return None
 
@@ -205,8 +202,6 @@ def read_form_or_scores(
 def _search_tables(
     grids: Sequence[Grid], file_name: str, bloc: Bloc, problems: list[Diagnostic]
 ) -> Iterable[Cell]:
-    from covenant_rules._load.tabular.rows import file_cells  # noqa: PLC0415  (figures named by id need none of it)
-
     return file_cells(grids, file_name, Vocabulary.of(bloc), problems)
 
 
@@ -255,8 +250,6 @@ def _read_long_table(
     content: object, file_name: str, bloc: Bloc, problems: list[Diagnostic], *, is_file: bool
 ) -> Iterable[Cell] | None:
     """Return the cells of CSV bytes or an Arrow table with one figure or task in each row; None for any other."""
-    from covenant_rules._load.tabular import arrow_blocks, csv_blocks, long_tables  # noqa: PLC0415  (few are large)
-
     try:
         blocks: csv_blocks.CsvBlocks | arrow_blocks.ArrowBlocks
         if isinstance(content, bytes):
@@ -282,8 +275,6 @@ def _speaks_of_points(grid: Grid) -> bool:
 
     This quick look spares other tables the slow search for one.
     """
-    from covenant_rules._load.tabular.tables import MAX_TITLE_ROWS  # noqa: PLC0415
-
     first_row = next(iter(grid.values.values()), ())
     if UNIT in first_row:  # a program's header
         return False

@@ -22,6 +22,7 @@ from covenant_rules._engine.model.terms import Period
 from covenant_rules._engine.model.values import Scalar, python_values
 from covenant_rules._engine.rules.ready import Ready
 from covenant_rules._engine.rules.rule import Rule
+lazy from covenant_rules._load.policy_values import unstructure_policy
 
 COMPILED = (Bloc, Covenant, Content, Criterion, Registration)
 # A covenant without awards never imports these, whose many classes would slow a program's start.
@@ -49,8 +50,6 @@ def unstructure(value: object) -> object:
         case Band():
             return value.written(unambiguous_text)
     if any(shape.__module__ in _MODULES_OF_AWARDS for shape in type(value).__mro__):
-        from covenant_rules._load.policy_values import unstructure_policy  # noqa: PLC0415
-
         return unstructure_policy(value, _written_fields)
     if isinstance(value, Rule) or callable(value):
         return to_rule_name(value)

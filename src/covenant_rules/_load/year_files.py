@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Iterator, Mapping
 from pathlib import Path
-from typing import TYPE_CHECKING, TypeGuard
+from typing import TypeGuard
 
 from attrs import evolve, field, frozen
 
@@ -14,10 +14,7 @@ from covenant_rules._common.language import word
 from covenant_rules._compiler.documents.in_memory import Given
 from covenant_rules._compiler.documents.problems import Document
 from covenant_rules._load.report_files import REPORTS_CSV, report_files
-
-if TYPE_CHECKING:
-    from covenant_rules._load.links.visited import Visited
-
+lazy from covenant_rules._load.links.visited import Visited
 
 COVENANT = "covenant.yaml"
 REGISTRATIONS = "registrations.yaml"

@@ -10,6 +10,7 @@ from zipfile import ZipFile
 
 from covenant_rules._common.atomic_write import DAY_ZERO, WriteError, write_atomically
 from covenant_rules._common.disk import Backups, mode_of
+lazy from covenant_rules._load.forms.stored_forms import stored_form
 
 FORMS_MOVED_ASIDE = "W572"
 
@@ -34,8 +35,6 @@ def write_over_form(path: Path, data: bytes, backups: Backups) -> None:
     Raises:
         WriteError: the file cannot be written; an existing file is unchanged.
     """
-    from covenant_rules._load.forms.stored_forms import stored_form  # noqa: PLC0415  (`score` reads no form)
-
     write_keeping_old(path, data, backups if stored_form(path).has_entries else None)
 
 

@@ -23,6 +23,7 @@ from covenant_rules._common.diagnostics import (
 from covenant_rules._common.frozen import FrozenDict
 from covenant_rules._engine.rules.loading import find_entry_points, plugin_load_error
 from covenant_rules._engine.rules.registry import ALLOWED_PLUGINS_VARIABLE
+lazy from covenant_rules._engine.scoring import standing
 
 if TYPE_CHECKING:
     from rich.console import RenderableType
@@ -160,8 +161,6 @@ def render(standings: Standings, kind: str, *, language: Language = "vi") -> byt
     >>> b"don-vi-a" in cr.render(cr.score(bloc), "csv")
     True
     """
-    from covenant_rules._engine.scoring import standing  # noqa: PLC0415  (light where nothing is scored)
-
     require_type(standings, standing.Standings, "standings")
     return require_file_format(kind, f".{kind}").file(standings, language)
 

@@ -8,6 +8,7 @@ from types import ModuleType
 from typing import Any
 
 from attrs import frozen
+lazy from cryptography.exceptions import InvalidSignature, UnsupportedAlgorithm
 
 from covenant_rules._common.diagnostics import (
     CovenantError,
@@ -71,8 +72,6 @@ class PublicKey:
         self, record_hash: str, signature: Mapping[str, str] | None, file: str
     ) -> Diagnostic | None:
         """Return an error if the record in *file* is unsigned, signed by another key, or has a false *signature*."""
-        from cryptography.exceptions import InvalidSignature  # noqa: PLC0415  (an extra)
-
         if signature is None:
             return diagnostic("E721", file=file)
         own_key = self.key.public_bytes_raw().hex()
@@ -123,8 +122,6 @@ def signer_of(record_hash: str, signature: Mapping[str, str], file: str) -> str:
 
 def _key(load: Callable[[], Any], kind: type, shown: str) -> Any:
     """Return the key that *load* reads, if it is of *kind*; the library refuses in many ways."""
-    from cryptography.exceptions import UnsupportedAlgorithm  # noqa: PLC0415  (an extra)
-
     try:
         key = load()
     except ValueError, TypeError, UnsupportedAlgorithm:

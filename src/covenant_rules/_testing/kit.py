@@ -11,6 +11,7 @@ import json
 from collections.abc import Callable, Iterable, Iterator, Mapping
 
 from attrs import evolve, frozen
+lazy import pytest
 
 from covenant_rules._common.language import Language, Text, say, word
 from covenant_rules._engine.rules.definitions import INDICATOR, USE
@@ -256,8 +257,6 @@ def conformance(
 
     >>> test_police = conformance("police")  # pytest collects and runs it
     """
-    import pytest  # noqa: PLC0415  (the kit runs without pytest too)
-
     tested = _checkable_sector(name, expected_failures, undirected)
     cases = [
         pytest.param(check, rule, id=f"{check.code}-{check.title.en}-{_checked_name(check, rule)}")

@@ -8,12 +8,11 @@ from __future__ import annotations
 import re
 from collections.abc import Iterator
 from pathlib import Path
-from typing import TYPE_CHECKING
 
 import pytest
 
-if TYPE_CHECKING:
-    from covenant_rules._testing.cases import Case
+lazy from covenant_rules._common.diagnostics import CovenantError
+lazy from covenant_rules._testing.cases import Case, read_cases
 
 RULE_OF_A_SECTOR = rb"""\brule["']?\s*:\s*["']?\w+\.\w+"""  # rule: police.clearance_rate
 KEYS_OF_A_CASE = rb"""\b(evidence|gives)["']?\s*:"""  # gives: 7.5
@@ -49,9 +48,6 @@ class CaseFile(pytest.File):
 
     def collect(self) -> Iterator[pytest.Item]:
         """Return an item for each case."""
-        from covenant_rules._common.diagnostics import CovenantError  # noqa: PLC0415
-        from covenant_rules._testing.cases import read_cases  # noqa: PLC0415  (pytest starts without it)
-
         try:
             cases = read_cases(self.path)
         except CovenantError as error:

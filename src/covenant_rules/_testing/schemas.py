@@ -11,6 +11,8 @@ from decimal import Decimal
 from fractions import Fraction
 from typing import Any
 
+lazy from jsonschema import Draft202012Validator
+
 from covenant_rules._common.diagnostics import Severity
 from covenant_rules._common.language import decimal_places, exact_text
 from covenant_rules._compiler.covenant.lines import settings_of
@@ -34,8 +36,6 @@ _ERRORS_OF_PROOFS = {"E304", "E330", "E333", "E336"}
 
 def disagreements(call: Call) -> Iterator[str]:
     """Yield a message wherever schema and loader differ: on the settings of *call*, and on each near miss."""
-    from jsonschema import Draft202012Validator  # noqa: PLC0415  (only this check needs it)
-
     validator = Draft202012Validator(settings_object(call.rule, "en"))
     written = _written_settings(call)
     # This sample cannot be written in a file, so there is nothing to compare.

@@ -4,18 +4,16 @@ from __future__ import annotations
 
 from collections.abc import Iterator
 from functools import partial
-from typing import TYPE_CHECKING, Any
+from typing import Any
 from uuid import UUID, uuid4
 
 from attrs import evolve
+lazy from pyspark.sql import DataFrame, SparkSession
 
 from covenant_rules._api.folders.scoring import Paths, find_folders, score_for_table
 from covenant_rules._common.diagnostics import render_diagnostics
 from covenant_rules._common.language import Language
 from covenant_rules._load.folder_search import Folder
-
-if TYPE_CHECKING:
-    from pyspark.sql import DataFrame, SparkSession
 
 PARTITIONS_PER_CORE = 4  # a task for each folder would cost more than scoring it
 SCHEMA = """

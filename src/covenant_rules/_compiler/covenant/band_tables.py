@@ -10,7 +10,6 @@ from __future__ import annotations
 from collections.abc import Iterable, Mapping, Sequence
 from fractions import Fraction
 from itertools import combinations, repeat
-from typing import TYPE_CHECKING
 
 from attrs import evolve
 
@@ -30,10 +29,8 @@ from covenant_rules._engine.formula.table import (
 )
 from covenant_rules._engine.formula.typed_numbers import DECIMAL_OR_THOUSANDS, READ_AS_DECIMAL
 from covenant_rules._engine.model.values import Scalar
-
-if TYPE_CHECKING:
-    from covenant_rules._compiler.documents.problems import PathKey, Problems
-    from covenant_rules._engine.model.values import Plain
+lazy from covenant_rules._compiler.documents.problems import PathKey, Problems
+lazy from covenant_rules._engine.model.values import Plain
 
 MALFORMED_VALUE_ROW = "E272"
 UNCOVERED_VALUES = "E330"

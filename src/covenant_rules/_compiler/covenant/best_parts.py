@@ -6,7 +6,6 @@ Under a cap of 3 on all bonuses, 7 with a bonus of 4 is as good as 10 or worse, 
 from __future__ import annotations
 
 from collections.abc import Sequence
-from typing import TYPE_CHECKING
 
 from covenant_rules._engine.compiled.covenant import Content, Covenant, Criterion, Effect
 from covenant_rules._engine.compiled.unscored import scored_among
@@ -16,9 +15,7 @@ from covenant_rules._engine.model.terms import Combine
 from covenant_rules._engine.scoring.combining import RESCALING
 from covenant_rules._engine.scoring.emptied_contents import removals_from
 from covenant_rules._engine.scoring.unfilled_slots import slot_variables
-
-if TYPE_CHECKING:
-    from covenant_rules._compiler.documents.problems import Problems
+lazy from covenant_rules._compiler.documents.problems import Problems
 
 BEST_UNDER_A_CAP = "E352"
 

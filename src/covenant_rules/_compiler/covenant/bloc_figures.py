@@ -5,8 +5,6 @@ In a unit's formula, an aggregate is a variable that the engine sets.
 
 from __future__ import annotations
 
-from typing import TYPE_CHECKING
-
 from attrs import evolve
 
 from covenant_rules._common.language import Text, word
@@ -19,10 +17,8 @@ from covenant_rules._engine.formula.quantity import Quantity, Unit
 from covenant_rules._engine.formula.ranges import range_of
 from covenant_rules._engine.formula.tree import Node, Op, Symbol, symbols
 from covenant_rules._engine.rules.indicators import LEADER_RULE, LEADER_SETTINGS
-
-if TYPE_CHECKING:
-    from covenant_rules._compiler.covenant.scope import LineScope
-    from covenant_rules._compiler.documents.problems import PathKey
+lazy from covenant_rules._compiler.covenant.scope import LineScope
+lazy from covenant_rules._compiler.documents.problems import PathKey
 
 COMPARED_TWICE = "E274"
 COMPARED_IN_A_SLOT = "E382"

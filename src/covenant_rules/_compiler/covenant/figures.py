@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Iterator, Mapping
-from typing import TYPE_CHECKING, Any
+from typing import Any
 
 from attrs import evolve
 
@@ -23,11 +23,9 @@ from covenant_rules._engine.model.terms import REGISTERED, Unknown
 from covenant_rules._engine.model.values import Plain, Scalar
 from covenant_rules._engine.rules.figures import check_figure
 from covenant_rules._engine.rules.rule import POINTS_SETTING, Rule, bind_rule
-
-if TYPE_CHECKING:
-    from covenant_rules._compiler.covenant.lines import Settings
-    from covenant_rules._compiler.covenant.scope import LineScope
-    from covenant_rules._compiler.documents.problems import PathKey, Problems
+lazy from covenant_rules._compiler.covenant.lines import Settings, settings_of, sources_of
+lazy from covenant_rules._compiler.covenant.scope import LineScope
+lazy from covenant_rules._compiler.documents.problems import PathKey, Problems
 
 NO_LEVEL_NAMES = "E231"
 LOW_ABOVE_HIGH = "E233"
@@ -257,8 +255,6 @@ def _arguments(
 ) -> tuple[dict[str, Source], Settings] | None:
     """Compile a measure's `from` and `with` into the sources and the settings of its *rule*."""
     # The two modules call each other, since a rule's source may be a measure that another rule computes.
-    from covenant_rules._compiler.covenant.lines import settings_of, sources_of  # noqa: PLC0415
-
     problems = scope.problems
     evidence = {} if shape.from_ is None else shape.from_
     if not isinstance(evidence, dict):

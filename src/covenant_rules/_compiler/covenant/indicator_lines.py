@@ -8,7 +8,7 @@ the fingerprints of plugins' profiles hold its lines.
 from __future__ import annotations
 
 from collections.abc import Mapping
-from typing import TYPE_CHECKING, Any
+from typing import Any
 
 from attrs import evolve
 
@@ -31,9 +31,7 @@ from covenant_rules._engine.rules.indicators import (
     Indicator,
 )
 from covenant_rules._engine.rules.ready import Ready
-
-if TYPE_CHECKING:
-    from covenant_rules._compiler.covenant.scope import LineScope
+lazy from covenant_rules._compiler.covenant.scope import LineScope
 
 RELATIVE_FROM_ZERO = "core.exceed_relative@2"
 

@@ -10,7 +10,7 @@ import re
 from collections.abc import Hashable, Mapping, Sequence
 from fractions import Fraction
 from functools import partial
-from typing import TYPE_CHECKING, Any
+from typing import Any
 
 from attrs import evolve
 
@@ -34,14 +34,12 @@ from covenant_rules._engine.formula.quantity import SWITCH, Measure, Quantity, U
 from covenant_rules._engine.formula.tree import Apply, Op, Symbol
 from covenant_rules._engine.model.values import Scalar
 from covenant_rules._engine.scoring.evidence import AGGREGATES, MERGES
-
-if TYPE_CHECKING:
-    from covenant_rules._compiler.covenant.scope import LineScope
-    from covenant_rules._compiler.documents.problems import PathKey, Problems
-    from covenant_rules._engine.formula.tree import Node
-    from covenant_rules._engine.model import covenant as shapes
-    from covenant_rules._engine.model.terms import TaskList
-    from covenant_rules._engine.model.values import Plain
+lazy from covenant_rules._compiler.covenant.scope import LineScope
+lazy from covenant_rules._compiler.documents.problems import PathKey, Problems
+lazy from covenant_rules._engine.formula.tree import Node
+lazy from covenant_rules._engine.model import covenant as shapes
+lazy from covenant_rules._engine.model.terms import TaskList
+lazy from covenant_rules._engine.model.values import Plain
 
 MEASURE_ID = r"[A-Za-zĐđ0-9._-]*[A-Za-zĐđ0-9][A-Za-zĐđ0-9._-]*"
 LIMITS = ("low", "high", "decimals")

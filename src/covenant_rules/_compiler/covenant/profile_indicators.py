@@ -8,7 +8,7 @@ But a slot with one rule for all units takes only an indicator and its target, s
 from __future__ import annotations
 
 from collections.abc import Iterator, Mapping, Sequence
-from typing import TYPE_CHECKING, Any
+from typing import Any
 
 from covenant_rules._compiler.covenant.slot_rules import SlotRule, left_to_units
 from covenant_rules._engine.model.plain_converters import to_plain
@@ -21,9 +21,7 @@ from covenant_rules._engine.rules.ready import (
     indicator_of,
     with_indicator_lines,
 )
-
-if TYPE_CHECKING:
-    from covenant_rules._engine.rules.registry import Registry
+lazy from covenant_rules._engine.rules.registry import Registry
 
 
 def as_indicator(entry: Any, rule: SlotRule, registry: Registry) -> Any:

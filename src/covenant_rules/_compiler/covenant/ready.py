@@ -10,7 +10,7 @@ from __future__ import annotations
 
 from collections.abc import Mapping, Sequence
 from fractions import Fraction
-from typing import TYPE_CHECKING, Any
+from typing import Any
 
 from attrs import evolve, frozen
 
@@ -50,11 +50,9 @@ from covenant_rules._engine.rules.ready import (
     with_bonus_for_work,
     with_indicator_lines,
 )
-
-if TYPE_CHECKING:
-    from covenant_rules._compiler.covenant.scope import LineScope
-    from covenant_rules._compiler.documents.problems import PathKey
-    from covenant_rules._engine.compiled.covenant import Source
+lazy from covenant_rules._compiler.covenant.scope import LineScope
+lazy from covenant_rules._compiler.documents.problems import PathKey
+lazy from covenant_rules._engine.compiled.covenant import Source
 
 UNKNOWN_CHOICE = "E216"
 UNKNOWN_SETTING_OF_READY = "E371"

@@ -9,7 +9,6 @@ from __future__ import annotations
 from collections.abc import Mapping, Sequence
 from fractions import Fraction
 from functools import partial
-from typing import TYPE_CHECKING
 
 from attrs import evolve
 
@@ -40,11 +39,9 @@ from covenant_rules._engine.rules.indicators import (
     with_default_settings,
 )
 from covenant_rules._engine.rules.ready import Ready, common_setting_name, with_indicator_lines
-
-if TYPE_CHECKING:
-    from covenant_rules._compiler.documents.problems import PathKey, Problems
-    from covenant_rules._engine.compiled.bloc import Filling, Registration
-    from covenant_rules._engine.compiled.covenant import Covenant
+lazy from covenant_rules._compiler.documents.problems import PathKey, Problems
+lazy from covenant_rules._engine.compiled.bloc import Filling, Registration
+lazy from covenant_rules._engine.compiled.covenant import Covenant
 
 UNKNOWN_CHOICE = "E216"
 UNKNOWN_SETTING = "E275"

@@ -8,7 +8,6 @@ from __future__ import annotations
 
 from collections.abc import Callable, Sequence
 from fractions import Fraction
-from typing import TYPE_CHECKING
 
 from attrs import evolve
 
@@ -37,9 +36,7 @@ from covenant_rules._engine.formula.quantity import ANY
 from covenant_rules._engine.formula.tree import ZERO
 from covenant_rules._engine.model.terms import Combine
 from covenant_rules._engine.scoring.spare_points import spare_of_criteria
-
-if TYPE_CHECKING:
-    from covenant_rules._compiler.documents.problems import PathKey, Problems
+lazy from covenant_rules._compiler.documents.problems import PathKey, Problems
 
 SUM_MISSES_CONTENT = "W302"
 SUM_MISSES_SCALE = "W303"

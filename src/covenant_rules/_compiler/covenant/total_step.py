@@ -2,17 +2,13 @@
 
 from __future__ import annotations
 
-from typing import TYPE_CHECKING
-
 from covenant_rules._engine.compiled.switches import Role, split_variable_name
 from covenant_rules._engine.formula.decimals import decimals_of
 from covenant_rules._engine.formula.tree import ZERO, substitute, symbols
 from covenant_rules._engine.model.terms import rounds_total
 from covenant_rules._engine.scoring.whole import build_whole_formula
-
-if TYPE_CHECKING:
-    from covenant_rules._compiler.documents.problems import Problems
-    from covenant_rules._engine.compiled.covenant import Covenant
+lazy from covenant_rules._compiler.documents.problems import Problems
+lazy from covenant_rules._engine.compiled.covenant import Covenant
 
 OFF_STEP = "W273"
 

@@ -7,19 +7,16 @@ from __future__ import annotations
 
 from collections.abc import Iterator, Mapping
 from functools import partial
-from typing import TYPE_CHECKING
 
 from covenant_rules._compiler.covenant.figures import measure_source
 from covenant_rules._compiler.structuring import text_of
 from covenant_rules._engine.compiled.covenant import PartOf
 from covenant_rules._engine.rules.wholes import check_part_of_cycle, check_units, wholes_above
-
-if TYPE_CHECKING:
-    from covenant_rules._compiler.covenant.scope import LineScope
-    from covenant_rules._compiler.documents.problems import PathKey
-    from covenant_rules._engine.formula.quantity import Quantity
-    from covenant_rules._engine.model import covenant as shapes
-    from covenant_rules._engine.model.values import Plain
+lazy from covenant_rules._compiler.covenant.scope import LineScope
+lazy from covenant_rules._compiler.documents.problems import PathKey
+lazy from covenant_rules._engine.formula.quantity import Quantity
+lazy from covenant_rules._engine.model import covenant as shapes
+lazy from covenant_rules._engine.model.values import Plain
 
 
 def declare_wholes(measures: Mapping[str, shapes.Measure], scope: LineScope) -> None:

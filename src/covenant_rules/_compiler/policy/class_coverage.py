@@ -11,7 +11,6 @@ from collections.abc import Iterable, Iterator, Mapping, Sequence
 from fractions import Fraction
 from itertools import product
 from math import prod
-from typing import TYPE_CHECKING
 
 from attrs import frozen
 
@@ -29,9 +28,7 @@ from covenant_rules._engine.model.conditions import (
     with_band,
 )
 from covenant_rules._engine.model.policy import counted_terms
-
-if TYPE_CHECKING:
-    from covenant_rules._engine.model.policy import ClassRule, Policy
+lazy from covenant_rules._engine.model.policy import ClassRule, Policy
 
 # Made-up units, for all classes together. A class that would need more is not looked at.
 MOST_TRIED = 10_000

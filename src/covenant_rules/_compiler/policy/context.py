@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 from collections.abc import Collection, Iterable, Iterator, Mapping, Sequence
-from typing import TYPE_CHECKING
 
 from attrs import evolve, frozen
 
@@ -15,10 +14,8 @@ from covenant_rules._engine.formula.quantity import Measure
 from covenant_rules._engine.model.awards import Awards, Election, PeriodRules
 from covenant_rules._engine.model.conditions import Condition, walk_condition
 from covenant_rules._engine.model.policy import AwardRule, ClassRule, Named, Policy
-
-if TYPE_CHECKING:
-    from covenant_rules._compiler.documents.problems import PathKey, Problems
-    from covenant_rules._engine.compiled.bloc import Bloc
+lazy from covenant_rules._compiler.documents.problems import PathKey, Problems
+lazy from covenant_rules._engine.compiled.bloc import Bloc
 
 UNKNOWN_NAME = "E870"
 

@@ -11,7 +11,6 @@ from collections.abc import Mapping
 from contextlib import suppress
 from fractions import Fraction
 from functools import partial
-from typing import TYPE_CHECKING
 
 from attrs import evolve, frozen
 
@@ -29,10 +28,8 @@ from covenant_rules._engine.formula.quantity import (
 from covenant_rules._engine.formula.table import Band
 from covenant_rules._engine.model.converters import read_limit, to_band
 from covenant_rules._engine.model.values import Plain, Scalar
-
-if TYPE_CHECKING:
-    from covenant_rules._compiler.documents.problems import Document, PathKey, Problems
-    from covenant_rules._engine.compiled.covenant import Covenant
+lazy from covenant_rules._compiler.documents.problems import Document, PathKey, Problems
+lazy from covenant_rules._engine.compiled.covenant import Covenant
 
 POSITION_IN_ANOTHER_NAME = "E800"
 

@@ -7,7 +7,6 @@ values, before they are checked. An *alias* leads from the path of what is added
 from __future__ import annotations
 
 from collections.abc import Iterator
-from typing import TYPE_CHECKING
 
 from attrs import evolve
 
@@ -16,10 +15,8 @@ from covenant_rules._compiler.covenant.ready import use_ready
 from covenant_rules._engine.model.plain_converters import to_plain
 from covenant_rules._engine.model.values import Plain, Scalar
 from covenant_rules._engine.rules.ready import Kind, Ready
-
-if TYPE_CHECKING:
-    from covenant_rules._compiler.covenant.scope import LineScope
-    from covenant_rules._compiler.documents.problems import Document, PathKey
+lazy from covenant_rules._compiler.covenant.scope import LineScope
+lazy from covenant_rules._compiler.documents.problems import Document, PathKey
 
 SECTIONS = ("classes", "awards", "elections", "vetoes", "unclassified", "conditions")
 FIXED_BY_SOURCE = "E378"

@@ -6,7 +6,6 @@ from collections import defaultdict
 from collections.abc import Collection, Mapping
 from graphlib import CycleError, TopologicalSorter
 from itertools import pairwise
-from typing import TYPE_CHECKING
 
 from attrs import evolve
 
@@ -18,9 +17,7 @@ from covenant_rules._engine.compiled.switches import id_at_period
 from covenant_rules._engine.model.conditions import ANY
 from covenant_rules._engine.model.policy import ALL, LOST, ClassRule, Facts
 from covenant_rules._engine.model.terms import OVER_THE_YEAR
-
-if TYPE_CHECKING:
-    from covenant_rules._compiler.documents.problems import PathKey
+lazy from covenant_rules._compiler.documents.problems import PathKey
 
 PERIOD_NOT_NAMED = "E677"
 MONTHS_WITHOUT_YEAR = "E678"

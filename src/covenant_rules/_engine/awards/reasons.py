@@ -12,7 +12,6 @@ from __future__ import annotations
 from collections.abc import Iterator, Mapping, Sequence
 from contextvars import Context
 from functools import partial
-from typing import TYPE_CHECKING
 
 from attrs import evolve, field, frozen
 
@@ -40,10 +39,8 @@ from covenant_rules._engine.model.policy import (
     Policy,
     ShareRule,
 )
-
-if TYPE_CHECKING:
-    from covenant_rules._common.language import Text
-    from covenant_rules._engine.awards.selection import Placed
+lazy from covenant_rules._common.language import Text
+lazy from covenant_rules._engine.awards.selection import Placed
 
 POINTS_ABOVE = phrase("points_above")  # "the total belongs to a higher class"
 

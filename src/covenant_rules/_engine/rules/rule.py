@@ -52,6 +52,7 @@ from covenant_rules._engine.formula.tree import (
 )
 from covenant_rules._engine.formula.words import canonical_text, fingerprint
 from covenant_rules._engine.rules.figures import BEYOND_LIMITS, prove_figure
+lazy from covenant_rules._engine.formula.structure.parts import proved_formula
 
 UNKNOWN_GAP = "E562"
 MAY_DIVIDE_BY_ZERO = "P103"
@@ -262,9 +263,6 @@ def written_formula(rule: Rule, settings: Mapping[str, object]) -> Node | None:
 def _written_formula(
     function: Callable[..., object], reading: Reading, words: tuple[tuple[str, str], ...]
 ) -> Node | None:
-    # Only words need this module, so scoring does not import it.
-    from covenant_rules._engine.formula.structure.parts import proved_formula  # noqa: PLC0415
-
     return proved_formula(function, reading, dict(words))
 
 

@@ -8,7 +8,6 @@ from __future__ import annotations
 
 from collections.abc import Mapping
 from fractions import Fraction
-from typing import TYPE_CHECKING
 
 from attrs import frozen
 
@@ -22,11 +21,9 @@ from covenant_rules._engine.scoring.compiled import compile_covenant
 from covenant_rules._engine.scoring.evaluation import Formulas
 from covenant_rules._engine.scoring.shared_formula import shared_rows
 from covenant_rules._engine.scoring.standards import TOTAL, Standards
-
-if TYPE_CHECKING:
-    from covenant_rules._engine.scoring.evidence import UnitEvidence
-    from covenant_rules._engine.scoring.participation import Participation
-    from covenant_rules._engine.scoring.scorecard import Scorecard
+lazy from covenant_rules._engine.scoring.evidence import UnitEvidence
+lazy from covenant_rules._engine.scoring.participation import Participation
+lazy from covenant_rules._engine.scoring.scorecard import Scorecard
 
 MAX_CACHED_PARTICIPATIONS = 512  # participations whose standards a covenant keeps
 

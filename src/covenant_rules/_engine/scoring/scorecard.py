@@ -17,6 +17,7 @@ from covenant_rules._engine.compiled.covenant import Covenant, criteria_of
 from covenant_rules._engine.compiled.node_ids import node_ids, unknown_node_error
 from covenant_rules._engine.compiled.titles import numbered_title
 from covenant_rules._engine.formula.interval import Interval
+lazy from covenant_rules._explain.account.notebook import scorecard_table
 
 
 class Status(StrEnum):
@@ -178,8 +179,6 @@ class Scorecard(_LazyDetails):
 
     def _repr_html_(self) -> str:
         """Return the card as a notebook shows it, in the language of the environment."""
-        from covenant_rules._explain.account.notebook import scorecard_table  # noqa: PLC0415
-
         return scorecard_table(self, environment_language())
 
 

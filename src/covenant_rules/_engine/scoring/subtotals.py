@@ -2,11 +2,8 @@
 
 from __future__ import annotations
 
-from typing import TYPE_CHECKING
-
-if TYPE_CHECKING:
-    from covenant_rules._engine.formula.interval import Interval
-    from covenant_rules._engine.scoring.scorecard import Scorecard
+lazy from covenant_rules._engine.formula.interval import Interval
+lazy from covenant_rules._engine.scoring.scorecard import Scorecard
 
 
 def subtotals(card: Scorecard) -> dict[str, Interval]:

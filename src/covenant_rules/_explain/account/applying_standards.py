@@ -4,7 +4,6 @@ from __future__ import annotations
 
 from collections import defaultdict
 from fractions import Fraction
-from typing import TYPE_CHECKING
 
 from covenant_rules._common.language import decimal_places
 from covenant_rules._engine.compiled.dated_criteria import has_dates
@@ -13,10 +12,8 @@ from covenant_rules._engine.compiled.printed_numbers import printed_points
 from covenant_rules._engine.formula.interval import Interval
 from covenant_rules._engine.scoring.assessment import standards_of
 from covenant_rules._engine.scoring.evidence import evidence_of
-
-if TYPE_CHECKING:
-    from covenant_rules._engine.model.terms import Rounding
-    from covenant_rules._explain.account.ledger import Ledger
+lazy from covenant_rules._engine.model.terms import Rounding
+lazy from covenant_rules._explain.account.ledger import Ledger
 
 
 def reduced_standards(ledger: Ledger) -> dict[str, Fraction]:

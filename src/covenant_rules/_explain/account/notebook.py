@@ -2,17 +2,13 @@
 
 from __future__ import annotations
 
-from typing import TYPE_CHECKING
-
 from covenant_rules._common.language import Language, say
 from covenant_rules._engine.compiled.printed_numbers import format_points, printed_points
 from covenant_rules._engine.compiled.titles import content_number
 from covenant_rules._engine.formula.interval import Interval
 from covenant_rules._explain.account.html_table import AccountRow, render_html_table
 from covenant_rules._explain.account.sums import total_adjustment
-
-if TYPE_CHECKING:
-    from covenant_rules._engine.scoring.scorecard import Scorecard
+lazy from covenant_rules._engine.scoring.scorecard import Scorecard
 
 
 def scorecard_table(card: Scorecard, language: Language) -> str:

@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 from collections.abc import Iterator
-from typing import TYPE_CHECKING
 
 from attrs import frozen
 
@@ -16,9 +15,7 @@ from covenant_rules._engine.compiled.covenant import (
 )
 from covenant_rules._engine.compiled.roster import roster_of
 from covenant_rules._engine.compiled.switches import id_at_period
-
-if TYPE_CHECKING:
-    from covenant_rules._explain.account.ledger import Ledger
+lazy from covenant_rules._explain.account.ledger import Ledger
 
 
 @frozen

@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 from collections.abc import Iterator
-from typing import TYPE_CHECKING
 
 from attrs import evolve
 
@@ -12,9 +11,7 @@ from covenant_rules._engine.compiled.posts import parts_of_other_posts
 from covenant_rules._engine.model.terms import NotApplicable
 from covenant_rules._engine.scoring.evidence import UnitEvidence, evidence_of
 from covenant_rules._explain.account.sums import applies_to_unit
-
-if TYPE_CHECKING:
-    from covenant_rules._explain.account.ledger import Account, Chapter, Ledger
+lazy from covenant_rules._explain.account.ledger import Account, Chapter, Ledger
 
 
 def periods_in_another_post(evidence: UnitEvidence, part: str) -> list[str | None]:

@@ -9,7 +9,7 @@ from __future__ import annotations
 
 from collections.abc import Iterator, Mapping, Sequence
 from fractions import Fraction
-from typing import TYPE_CHECKING, Any
+from typing import Any
 
 from attrs import Attribute, asdict
 
@@ -27,18 +27,15 @@ from covenant_rules._explain.account.mid_year import title_at_stage
 from covenant_rules._explain.account.notes import FigureNote, figure_notes
 from covenant_rules._explain.account.other_posts import listed_chapters
 from covenant_rules._explain.account.sums import RowKind
-
-if TYPE_CHECKING:
-    from covenant_rules._explain.account.ledger import Account, Entry, Figure, Ledger
-    from covenant_rules._explain.account.rows import StatementRow
+lazy from covenant_rules._explain.account.ledger import Account, Entry, Figure, Ledger
+lazy from covenant_rules._explain.account.means import weights_text
+lazy from covenant_rules._explain.account.rows import StatementRow, statement_rows
 
 
 def _rows(
     ledger: Ledger, language: Language, named: UnitKey | None, *, arithmetic: bool, notes: bool
 ) -> Iterator[AccountRow]:
     """Yield a sentence for each criterion, or else the arithmetic of every line."""
-    from covenant_rules._explain.account.rows import statement_rows  # noqa: PLC0415  (ranks need no words)
-
     if named is not None:
         named = key_text(named)
     if arithmetic:
@@ -121,8 +118,6 @@ def _arithmetic_rows(
 
 def _weights(ledger: Ledger, entry: Entry, language: Language) -> Iterator[AccountRow]:
     """Yield the weights behind an entry that takes the mean of a content or of the covenant."""
-    from covenant_rules._explain.account.means import weights_text  # noqa: PLC0415  (ranks need no words)
-
     if entry.kind != "combine":
         return
     covenant = ledger.card.filled  # with the unit's own rules in its slots
@@ -286,8 +281,6 @@ def data(
 
 def _row_data(ledger: Ledger, language: Language, *, notes: bool) -> Iterator[dict[str, Any]]:
     """Yield each printed row of the account as a dict, for a program that lays the account out itself."""
-    from covenant_rules._explain.account.rows import statement_rows  # noqa: PLC0415  (ranks need no words)
-
     shown_notes = list(figure_notes(ledger)) if notes else []
     for row in statement_rows(ledger, language, notes=notes):
         yield {

@@ -12,7 +12,6 @@ from collections.abc import Iterator, Mapping, Sequence
 from fractions import Fraction
 from functools import reduce
 from operator import add
-from typing import TYPE_CHECKING
 
 from attrs import frozen
 
@@ -54,11 +53,9 @@ from covenant_rules._explain.account.period_lists import grouped_by_text
 from covenant_rules._explain.account.phrases import Phrases, figure_title
 from covenant_rules._explain.account.sums import ROUNDING, balancing_steps, step_title
 from covenant_rules._explain.rules.line_clauses import GRADED
-
-if TYPE_CHECKING:
-    from covenant_rules._engine.scoring.scorecard import Scorecard
-    from covenant_rules._explain.account.ledger import Entry
-    from covenant_rules._explain.advice.requirements import Requirement
+lazy from covenant_rules._engine.scoring.scorecard import Scorecard
+lazy from covenant_rules._explain.account.ledger import Entry
+lazy from covenant_rules._explain.advice.requirements import Requirement
 
 MAX_RUN_ON = 40  # characters of a period's results that need no line of their own
 MAX_LINE = 100  # the same for the results of all periods

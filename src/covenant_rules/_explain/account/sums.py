@@ -11,7 +11,6 @@ from fractions import Fraction
 from functools import reduce
 from itertools import pairwise
 from operator import add
-from typing import TYPE_CHECKING
 
 from covenant_rules._common.language import Language, say
 from covenant_rules._common.memo import once_per_value
@@ -27,9 +26,7 @@ from covenant_rules._engine.scoring.evaluation import Formulas
 from covenant_rules._engine.scoring.evidence import UnitEvidence
 from covenant_rules._engine.scoring.shared_formula import own_steps, shared_rows
 from covenant_rules._engine.scoring.steps import OVERALL, Step
-
-if TYPE_CHECKING:
-    from covenant_rules._engine.scoring.scorecard import Scorecard
+lazy from covenant_rules._engine.scoring.scorecard import Scorecard
 
 ROUNDING = "rounding"
 STEP_ORDER = ("combine", "rescale", *CAPS, "not_applicable", "stated_in_period", ROUNDING)

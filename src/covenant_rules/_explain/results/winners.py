@@ -9,17 +9,14 @@ from collections import defaultdict
 from collections.abc import Mapping, Sequence
 from functools import cached_property
 from math import inf
-from typing import TYPE_CHECKING
 
 from attrs import frozen
 
 from covenant_rules._engine.awards.evaluate import State
 from covenant_rules._engine.model.policy import ALL
-
-if TYPE_CHECKING:
-    from covenant_rules._engine.awards.conclude import Conclusions
-    from covenant_rules._engine.model.policy import AwardRule, ClassRule
-    from covenant_rules._engine.scoring.standing import Position, Result
+lazy from covenant_rules._engine.awards.conclude import Conclusions
+lazy from covenant_rules._engine.model.policy import AwardRule, ClassRule
+lazy from covenant_rules._engine.scoring.standing import Position, Result
 
 
 @frozen

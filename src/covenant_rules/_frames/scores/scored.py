@@ -4,17 +4,13 @@ from __future__ import annotations
 
 from functools import cached_property
 from pathlib import Path
-from typing import TYPE_CHECKING
 
 from attrs import field, frozen
+lazy import polars as pl
 
 from covenant_rules._common.diagnostics import Diagnostic
 from covenant_rules._frames.deferred_warnings import in_full
-
-if TYPE_CHECKING:
-    import polars as pl
-
-    from covenant_rules._frames.reading.cells import BadCell
+lazy from covenant_rules._frames.reading.cells import BadCell
 
 
 @frozen(eq=False)

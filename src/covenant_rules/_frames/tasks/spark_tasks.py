@@ -4,10 +4,12 @@ from __future__ import annotations
 
 import json
 from collections.abc import Iterator
-from typing import TYPE_CHECKING
 
 import polars as pl
 import pyarrow as pa
+lazy from pyspark.sql import Column, DataFrame
+lazy from pyspark.sql import functions as F  # noqa: N812
+lazy from pyspark.sql.types import NumericType, StructField
 
 from covenant_rules._common.diagnostics import MAX_PROBLEMS, Diagnostic, ReportError, diagnostic
 from covenant_rules._engine.compiled.bloc import Bloc
@@ -28,10 +30,6 @@ from covenant_rules._load.tabular.identity import name_column
 from covenant_rules._load.tabular.labels import column_role
 from covenant_rules._load.tabular.rows import MISSING_COLUMN
 from covenant_rules._load.tabular.vocabulary import Vocabulary
-
-if TYPE_CHECKING:
-    from pyspark.sql import Column, DataFrame
-    from pyspark.sql.types import StructField
 
 SUM_COLUMNS = (*LONG_TABLE_COLUMNS, STAGE, BLOC)
 # What is left of a name without these is the same in all its spellings.
@@ -71,8 +69,6 @@ def with_task_sums(df: DataFrame, tasks: DataFrame, bloc: Bloc) -> DataFrame:
 
 def with_blocs_typed_as(df: DataFrame, tasks: DataFrame) -> DataFrame:
     """Return *tasks* with their blocs as *df* has them. Beside a number, 1, 1.0 and "01" are one bloc; NaN is none."""
-    from pyspark.sql import functions as F  # noqa: N812, PLC0415
-
     own = _numeric_bloc(tasks)
     other = _numeric_bloc(df)
     if own:
@@ -84,8 +80,6 @@ def with_blocs_typed_as(df: DataFrame, tasks: DataFrame) -> DataFrame:
 
 def _with_blocs_spelt_as(df: DataFrame, tasks: DataFrame) -> DataFrame:
     """Return *tasks* with each bloc as the one text of *df* that is the same number, if there is just one."""
-    from pyspark.sql import functions as F  # noqa: N812, PLC0415
-
     own = _bloc_column(tasks)
     other = _bloc_column(df)
     if own is None or other is None:
@@ -104,8 +98,6 @@ def _bloc_column(df: DataFrame) -> str | None:
 
 
 def _numeric_bloc(df: DataFrame) -> StructField | None:
-    from pyspark.sql.types import NumericType  # noqa: PLC0415
-
     blocs = (field for field in df.schema if column_role(field.name) == BLOC)
     return next((field for field in blocs if isinstance(field.dataType, NumericType)), None)
 
@@ -131,8 +123,6 @@ def _with_one_bloc_column(
 
 def _with_text_values(df: DataFrame) -> DataFrame:
     """Return a long table with its units and values as text, as the sums have them."""
-    from pyspark.sql import functions as F  # noqa: N812, PLC0415
-
     has_floats = dict(df.dtypes)[VALUE] in ("float", "double")
     # Outside ANSI mode, `cast` would write a decimal zero as `0E-10`.
     df = df.withColumns({name: F.col(name).try_cast("string") for name in (UNIT, VALUE)})
@@ -154,16 +144,12 @@ def rough_key(df: DataFrame, column: str) -> Column:
 
     "Cụm 1" and "CUM 1" both become "cm1". So does "Cam 1", but different names may share a partition without harm.
     """
-    from pyspark.sql import functions as F  # noqa: N812, PLC0415
-
     name = text_at(df.columns.index(column))
     return F.when(name != "", F.regexp_replace(F.lower(name), NOT_CONSONANT_OR_DIGIT, ""))
 
 
 def text_at(position: int) -> Column:
     """Return the column at a *position* of a numbered frame as text without blanks around it; null is empty."""
-    from pyspark.sql import functions as F  # noqa: N812, PLC0415
-
     text = F.coalesce(F.col(f"c{position}").cast("string"), F.lit(""))
     return F.regexp_replace(text, r"(?U)^\s+|\s+$", "")
 

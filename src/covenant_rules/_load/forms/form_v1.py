@@ -8,13 +8,11 @@ and then its texts, which begin with number, title, points and target.
 from __future__ import annotations
 
 from collections.abc import Mapping
-from typing import TYPE_CHECKING
 
 from attrs import evolve
 
-if TYPE_CHECKING:
-    from covenant_rules._load.reports.form_layout import Row
-    from covenant_rules._load.tabular.grid import Grid
+lazy from covenant_rules._load.reports.form_layout import Row
+lazy from covenant_rules._load.tabular.grid import Grid
 
 COLUMNS = ("number", "title", "points", "target", "unit", "value", "evidence", "note", "of", "key")
 # The columns of the passport. Between the key and the texts stand `page`, `asked` and `extra`.

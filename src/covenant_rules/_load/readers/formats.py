@@ -9,6 +9,8 @@ from covenant_rules._common.diagnostics import ReportError, Span, diagnostic, im
 from covenant_rules._common.language import word
 from covenant_rules._load.tabular.frame_reader import parquet_table, read_arrow
 from covenant_rules._load.tabular.grid import Grid
+lazy from covenant_rules._load.readers import docx_reader, ods_reader, ooxml, xlsx_reader
+lazy from covenant_rules._load.tabular.csv_reader import read_csv
 
 DAMAGED_FILE = "E901"
 UNKNOWN_FORMAT = "E929"
@@ -44,15 +46,11 @@ def read_grids(data: bytes, file_name: str) -> tuple[Grid, ...]:
         raise unknown_format_error(file_name, ".pdf")
     if _is_markup(data, file_name):
         raise unknown_format_error(file_name, "HTML/XML", own_help=word("files.web_page"))
-    from covenant_rules._load.tabular.csv_reader import read_csv  # noqa: PLC0415  (rows of a program need no file)
-
     return (read_csv(data, file_name),)
 
 
 def _read_zipped(data: bytes, file_name: str) -> tuple[Grid, ...]:
     """Return the tables of an ods, docx or xlsx file, told apart by its entries; diagnostics call it *file_name*."""
-    from covenant_rules._load.readers import docx_reader, ods_reader, ooxml, xlsx_reader  # noqa: PLC0415  (slow to import)
-
     members = ooxml.read_package(data, file_name, lambda package: package.archive.namelist())
     if "content.xml" in members:
         return ods_reader.read_open_document(data, file_name)

@@ -10,6 +10,7 @@ from covenant_rules._common.memo import once_per_value
 from covenant_rules._engine.compiled.bloc import Bloc, Report, shared_covenant
 from covenant_rules._engine.compiled.roster import roster_of
 from covenant_rules._engine.scoring.participation import has_row_for
+lazy from covenant_rules._compiler.covenant.registrations import missing_targets
 
 Exemptions = dict[str, set[str]]  # the ids of criteria and of their lines, by unit
 
@@ -27,8 +28,6 @@ def hidden_target_warnings(bloc: Bloc) -> Sequence[Diagnostic]:
     """Return the warnings of missing targets that the exemptions in *bloc* hide; other reports may bring them back."""
     exemptions = _exemptions(bloc)
     units = [unit for unit in bloc.registrations if exemptions.get(unit.unit)]
-    from covenant_rules._compiler.covenant.registrations import missing_targets  # noqa: PLC0415
-
     warnings = (warning for unit in units for warning in missing_targets(bloc.covenant, unit))
     return [warning for warning in warnings if _is_needless(warning, exemptions)]
 

@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 from collections.abc import Callable, Iterable, Iterator
-from typing import TYPE_CHECKING
 
 from covenant_rules._common.diagnostics import Span
 from covenant_rules._engine.compiled.bloc import Report
@@ -11,9 +10,7 @@ from covenant_rules._engine.compiled.switches import split_variable_name
 from covenant_rules._engine.formula.tree import Node, symbols
 from covenant_rules._engine.scoring.evidence import UnitEvidence
 from covenant_rules._load.tabular.cells import AGREED, INVALID, NOT_APPLICABLE, STATED, WAIVER
-
-if TYPE_CHECKING:
-    from covenant_rules._load.reports.drafts import Draft
+lazy from covenant_rules._load.reports.drafts import Draft
 
 # Gives the location of a cell from its unit, stage and key.
 Locate = Callable[[str, str, str], Span | None]

@@ -8,14 +8,14 @@ from __future__ import annotations
 import json
 import re
 from collections.abc import Iterator, Sequence
-from typing import TYPE_CHECKING, Any
+from typing import Any
+
+lazy from pyarrow import compute
 
 from covenant_rules._common.diagnostics import Diagnostic, Span, diagnostic
 from covenant_rules._load.tabular.cells import UNIT
 from covenant_rules._load.tabular.labels import ASIDE, PERSON, ROW_NUMBER, column_role
-
-if TYPE_CHECKING:
-    from covenant_rules._load.tabular.vocabulary import Vocabulary
+lazy from covenant_rules._load.tabular.vocabulary import Vocabulary
 
 SINGLE_FLOAT = "W775"
 UNNAMED_LEVEL = "^__index_level_[0-9]+__$"
@@ -88,8 +88,6 @@ def as_double_floats(column: Any) -> Any:
 
 def check_single_floats(column: Any, name: str, start: Span) -> Iterator[Diagnostic]:
     """Warn of the first single float in an Arrow column that has more digits than such a float keeps."""
-    from pyarrow import compute  # noqa: PLC0415  (an extra, and slow to import)
-
     floats = as_double_floats(column)
     size = compute.abs(floats)
     # The significant digits: without leading zeros, the point and the exponent.

@@ -43,6 +43,7 @@ from covenant_rules._load.tabular.tables import continued_tables, find_tables
 from covenant_rules._load.tabular.task_lists import task_cells
 from covenant_rules._load.tabular.unread_figures import holds_figures
 from covenant_rules._load.tabular.vocabulary import Vocabulary
+lazy from covenant_rules._load.tabular.csv_rows import sound_rows
 
 MISSING_COLUMN = "E501"
 REPEATED_COLUMN = "E502"
@@ -159,8 +160,6 @@ def _cells(
                 problems += errors
             continue
         if grid.delimiter:  # a CSV file, in which cells may have shifted
-            from covenant_rules._load.tabular.csv_rows import sound_rows  # noqa: PLC0415
-
             table.rows = list(sound_rows(table, vocabulary, problems))
         read = task_cells if TASK in table.layout.roles else figure_cells
         yield from read(table, vocabulary, problems)

@@ -10,7 +10,7 @@ from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
 from fractions import Fraction
 from math import lcm
 from operator import itemgetter
-from typing import TYPE_CHECKING, Any, NamedTuple
+from typing import Any, NamedTuple
 
 from attrs import evolve
 
@@ -24,11 +24,9 @@ from covenant_rules._load.tabular.labels import LIST, TASK_NUMBERS, is_total
 from covenant_rules._load.tabular.row_facts import rows_with_facts
 from covenant_rules._load.tabular.values import parse_value, plain_number_parser
 from covenant_rules._load.tabular.zero_figures import as_refusal, first_zero_key
-
-if TYPE_CHECKING:
-    from covenant_rules._engine.model.terms import TaskList
-    from covenant_rules._load.tabular.found_table import Table
-    from covenant_rules._load.tabular.vocabulary import Vocabulary
+lazy from covenant_rules._engine.model.terms import TaskList
+lazy from covenant_rules._load.tabular.found_table import Table
+lazy from covenant_rules._load.tabular.vocabulary import Vocabulary
 
 INCOMPLETE_TASK = "W507"
 

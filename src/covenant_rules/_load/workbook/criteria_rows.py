@@ -7,7 +7,7 @@ of lines, and 3 for a line in a group. A criterion also has a *level*: the numbe
 from __future__ import annotations
 
 from collections.abc import Iterator, Mapping
-from typing import TYPE_CHECKING, Any
+from typing import Any
 
 from attrs import define, field, frozen
 
@@ -32,9 +32,7 @@ from covenant_rules._load.workbook.worksheets import (
     kind_text,
     nested_kind_text,
 )
-
-if TYPE_CHECKING:
-    from covenant_rules._compiler.documents.problems import PathKey
+lazy from covenant_rules._compiler.documents.problems import PathKey
 
 NO_PARENT_ROW = "E944"
 READY_IN_LINE = "E947"

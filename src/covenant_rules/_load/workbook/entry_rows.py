@@ -8,7 +8,7 @@ from __future__ import annotations
 import re
 from collections.abc import Iterator, Mapping
 from functools import partial
-from typing import TYPE_CHECKING, Any
+from typing import Any
 
 from covenant_rules._common.diagnostics import SpecError, diagnostic
 from covenant_rules._common.language import Text, word
@@ -31,9 +31,7 @@ from covenant_rules._load.workbook.worksheets import (
     SORT,
     VALUE,
 )
-
-if TYPE_CHECKING:
-    from covenant_rules._compiler.documents.problems import PathKey
+lazy from covenant_rules._compiler.documents.problems import PathKey
 
 EXACT_POINTS = "E937"
 _BARE_NUMBER = "[0-9]+([.,][0-9]+)?"  # `90` or `89,5`, but not `>= 90`

@@ -9,7 +9,7 @@ from __future__ import annotations
 from collections.abc import Callable, Iterator, Mapping
 from functools import partial
 from pathlib import Path
-from typing import TYPE_CHECKING, Any
+from typing import Any
 
 from attrs import evolve
 
@@ -62,9 +62,7 @@ from covenant_rules._load.workbook.worksheets import (
     nested_kind_text,
     words_for_keys,
 )
-
-if TYPE_CHECKING:
-    from covenant_rules._compiler.documents.problems import Document, PathKey
+lazy from covenant_rules._compiler.documents.problems import Document, PathKey
 
 __all__ = [
     "AWARDS", "CRITERIA", "DAYS", "ELECTION_KEYS", "GROUPS", "HEAD", "IN_GROUP", "KEY", "KIND", "KINDS", "LINES",

@@ -6,7 +6,7 @@ A *body* is the mapping at a path, and a `Span` is the place of a cell.
 from __future__ import annotations
 
 from collections.abc import Mapping, Sequence
-from typing import TYPE_CHECKING, Any
+from typing import Any
 
 from attrs import define, field, frozen
 
@@ -29,9 +29,7 @@ from covenant_rules._load.workbook.target_headers import Header
 from covenant_rules._load.workbook.typed_rules import TypedRule
 from covenant_rules._load.workbook.worksheet_tables import Row
 from covenant_rules._load.workbook.worksheets import AWARDS, KIND, MORE
-
-if TYPE_CHECKING:
-    from covenant_rules._compiler.documents.problems import PathKey
+lazy from covenant_rules._compiler.documents.problems import PathKey
 
 
 @frozen

@@ -22,6 +22,9 @@ from covenant_rules._load.year_files import Files, covenant_file_in
 from covenant_rules._office.cli.blocs import installed_rules
 from covenant_rules._office.cli.options import Lang
 from covenant_rules._office.cli.screen import CLEAN, ERRORS, language_of, show, write
+lazy from covenant_rules._explain.results.data import diagnostics_json
+lazy from covenant_rules._office.cli.prove import show_with_proofs
+lazy from covenant_rules._office.narrative.read_reports import describe_reports
 
 
 def check_command(
@@ -63,12 +66,8 @@ def check_command(
     diagnostics = in_file_order(problems)
 
     if prove:
-        from covenant_rules._office.cli.prove import show_with_proofs  # noqa: PLC0415  (it imports a solver)
-
         return show_with_proofs(covenant_files, diagnostics, registry, undirected, language, format)
     if format == "json":
-        from covenant_rules._explain.results.data import diagnostics_json  # noqa: PLC0415  (used here alone)
-
         write(diagnostics_json(diagnostics))
     else:
         show(diagnostics, language)
@@ -101,8 +100,6 @@ def _show_reports(bloc: Bloc, language: Language) -> None:
 
     The latest stage is described first. An earlier one follows only if it has a unit that no later stage has.
     """
-    from covenant_rules._office.narrative.read_reports import describe_reports  # noqa: PLC0415  (a covenant alone needs no words)
-
     described_units: set[str] = set()
     for stage in stages_latest_first(bloc.stages, bloc.covenant.corrects):
         units = {unit for unit, report in bloc.at(stage).items() if report.values or report.stated}

@@ -20,6 +20,13 @@ from covenant_rules._office.cli import options, screen
 from covenant_rules._office.cli.blocs import installed_rules, known_unit, opened, show_warnings
 from covenant_rules._office.cli.codes import UNSUPPORTED_FILE_TYPE
 from covenant_rules._office.data.analysis import impact_data, review_data, scenarios_data
+lazy from covenant_rules._analysis.impact import compare_editions
+lazy from covenant_rules._analysis.review import review_against_earlier, review_stages
+lazy from covenant_rules._analysis.scenario_file import read_scenarios
+lazy from covenant_rules._analysis.whatif import what_if
+lazy from covenant_rules._office.terminal.impact import print_impact
+lazy from covenant_rules._office.terminal.review import print_review
+lazy from covenant_rules._office.terminal.whatif import print_scenarios
 
 # The method with which a data frame writes each kind of file.
 FRAME_WRITERS = {"csv": "write_csv", "parquet": "write_parquet", "arrow": "write_ipc"}
@@ -52,9 +59,6 @@ def diff_command(
     registrations
         One file of registrations for both editions.
     """
-    from covenant_rules._analysis.impact import compare_editions  # noqa: PLC0415  (used here alone)
-    from covenant_rules._office.terminal.impact import print_impact  # noqa: PLC0415
-
     language = screen.language_of(lang)
     registry = installed_rules()
     old_files = Files.of(old, registrations=registrations, reports=reports)
@@ -112,9 +116,6 @@ def review_command(
     against
         An earlier file of reports to compare one stage with.
     """
-    from covenant_rules._analysis.review import review_against_earlier, review_stages  # noqa: PLC0415  (used here alone)
-    from covenant_rules._office.terminal.review import print_review  # noqa: PLC0415
-
     language = screen.language_of(lang)
     with ExitStack() as open_blocs:
         bloc = open_blocs.enter_context(opened(Files.of(path), language=language))
@@ -158,10 +159,6 @@ def what_if_command(  # noqa: PLR0913  (one for each option)
     out
         A file for every scenario and unit, ending in .csv, .parquet or .arrow.
     """
-    from covenant_rules._analysis.scenario_file import read_scenarios  # noqa: PLC0415  (used here alone)
-    from covenant_rules._analysis.whatif import what_if  # noqa: PLC0415
-    from covenant_rules._office.terminal.whatif import print_scenarios  # noqa: PLC0415
-
     files = Files.of(path, registrations=registrations, reports=reports)
     with opened(files, scenarios, language=screen.language_of(lang), stage=stage) as bloc:
         if out is not None:

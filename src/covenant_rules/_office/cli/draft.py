@@ -24,6 +24,7 @@ from covenant_rules._office.cli.screen import CLEAN, document_language, language
 from covenant_rules._office.drafting.criteria import RuleState
 from covenant_rules._office.drafting.definition import Role
 from covenant_rules._office.drafting.draft import OPEN_ROW, TOTAL_DIFFERS, Draft, import_table
+lazy from covenant_rules._office.xlsx.covenant import bloc_workbook
 
 BAD_OPTION = "E951"
 
@@ -73,8 +74,6 @@ def import_command(  # noqa: PLR0913  (one for each option)
         target = out / COVENANT
         data = result.covenant.encode()
     else:
-        from covenant_rules._office.xlsx.covenant import bloc_workbook  # noqa: PLC0415  (slow to import)
-
         parts = {COVENANT: result.definition(with_notes=True), AWARDS: {"compare": "rounded"}}
         target = out / WORKBOOK
         data = bloc_workbook(parts, installed_rules(), document_language(lang))

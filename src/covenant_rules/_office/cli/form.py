@@ -40,6 +40,7 @@ from covenant_rules._office.cli.screen import (
     write,
 )
 from covenant_rules._office.file_names import file_stems
+lazy from covenant_rules._office.xlsx.form import build_forms
 
 SUFFIX = ".xlsx"
 NO_UNITS = "W573"
@@ -97,8 +98,6 @@ def form_command(
     else:
         make_folder(out)
         unit_of_file = _files_in_folder(out, reporting_units, unit, stage)
-    from covenant_rules._office.xlsx.form import build_forms  # noqa: PLC0415  (Excel is heavy)
-
     workbooks = build_forms(bloc, unit_of_file.values(), stage, document_language(lang), prefill)
     advice = None if prefill is None else word("commands.after_prefill").filled(prefill)
     # A form that somebody has filled in is moved aside, not overwritten, and the user is told where it went.

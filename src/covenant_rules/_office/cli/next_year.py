@@ -46,6 +46,7 @@ from covenant_rules._office.cli.screen import (
     show,
     write,
 )
+lazy from covenant_rules._office.xlsx.covenant import bloc_workbook
 
 NOT_EMPTY = "E477"
 NO_HISTORY = "W457"
@@ -120,8 +121,6 @@ def _file_contents(
     """Return the new year's files by name: one workbook, or a YAML file for each of its *parts*."""
     documents = {f"{name}.yaml": values for name, values in parts.items() if values is not None}
     if as_workbook:
-        from covenant_rules._office.xlsx.covenant import bloc_workbook  # noqa: PLC0415  (Excel is heavy)
-
         return {WORKBOOK: bloc_workbook(documents, installed_rules(), document_language(lang))}
     return {
         name: to_yaml_text(values, limit=MAX_UNIT_VALUES).encode()

@@ -13,6 +13,7 @@ from contextlib import suppress
 from itertools import cycle
 from pathlib import Path
 from typing import Annotated
+lazy import logging
 
 from attrs import evolve, frozen
 from cyclopts import Parameter
@@ -49,6 +50,11 @@ from covenant_rules._office.cli.screen import (
     show,
     write,
 )
+lazy from covenant_rules._explain.results.tables import standings_by_bloc
+lazy from covenant_rules._office.docx import template_builder
+lazy from covenant_rules._office.docx.notices import Notices
+lazy from covenant_rules._office.narrative.half_year import quoted_titles, year_end_criteria
+lazy from covenant_rules._office.papers import paper_writers
 
 UNKNOWN_PAPER = "E566"
 WOULD_REPLACE = "E567"
@@ -92,11 +98,6 @@ def papers_command(  # noqa: PLR0913  (each is an option of the command)
     replace
         Replace files that are already there; edited ones are moved to ban-cu.
     """
-    import logging  # noqa: PLC0415
-
-    from covenant_rules._office.docx.notices import Notices  # noqa: PLC0415
-    from covenant_rules._office.papers import paper_writers  # noqa: PLC0415  (help does not wait for Word)
-
     # The command shows the warnings itself, in its own language.
     logging.getLogger(paper_writers.__module__).addHandler(logging.NullHandler())
 
@@ -152,8 +153,6 @@ def templates_command(*, out: Path, replace: bool = False, lang: Lang = None) ->
     replace
         Replace files that are already there; edited ones are moved to ban-cu.
     """
-    from covenant_rules._office.docx import template_builder  # noqa: PLC0415
-
     make_folder(out)
     with backing_up(language_of(lang)) as backups:
         for name in template_builder.TEMPLATES:
@@ -265,10 +264,6 @@ def _stage_before(last_year: Bloc, stage: str) -> str:
 
 def _warn_of_gaps(standings: Standings, folder: Path, language: Language) -> None:
     """Warn if a year has no reports at all, or units whose results still wait for figures."""
-    # Imported here, so that `--help` does not wait for them.
-    from covenant_rules._explain.results.tables import standings_by_bloc  # noqa: PLC0415
-    from covenant_rules._office.narrative.half_year import quoted_titles, year_end_criteria  # noqa: PLC0415
-
     # A council's year may take all its figures from linked years, and then needs no reports.
     if not standings.bloc.reports and not standings.bloc.sources:
         show([diagnostic(NO_REPORTS, folder=folder)], language)

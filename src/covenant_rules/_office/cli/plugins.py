@@ -12,7 +12,7 @@ import sys
 from importlib.resources import files
 from pathlib import Path
 from string import Template
-from typing import TYPE_CHECKING, Annotated, Any
+from typing import Annotated, Any
 
 from cyclopts import App, Parameter
 
@@ -38,9 +38,8 @@ from covenant_rules._office.cli.blocs import installed_rules
 from covenant_rules._office.cli.options import Lang
 from covenant_rules._office.cli.rules import ready_lines, rule_lines
 from covenant_rules._office.cli.screen import CLEAN, ERRORS, fitted, language_of, output, write
-
-if TYPE_CHECKING:
-    from covenant_rules._testing.kit import Conformance
+lazy from covenant_rules._office.terminal.printing import print_lines, print_table
+lazy from covenant_rules._testing.kit import Conformance
 
 INVALID_ID = "P101"
 FOLDER_EXISTS = "P150"
@@ -74,8 +73,6 @@ def list_command(*, as_json: Json = False, lang: Lang = None) -> int:
     if as_json:
         _print_json([_plugin_data(plugin) for plugin in installed])
         return CLEAN
-    from covenant_rules._office.terminal.printing import print_lines, print_table  # noqa: PLC0415  (only readers wait for it)
-
     keys = ("sector", "package", "version", "rules", "status")
     heads = [word(f"commands.head_{key}") for key in keys]
     rows = []

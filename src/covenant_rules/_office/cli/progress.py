@@ -6,13 +6,13 @@ import sys
 from collections.abc import Iterable, Iterator
 from contextlib import contextmanager
 from time import monotonic
-from typing import TYPE_CHECKING, TypeVar
+from typing import TypeVar
+
+lazy from rich.console import Console
+lazy from rich.progress import Progress, TaskID
 
 from covenant_rules._common.language import Language, say
 from covenant_rules._common.progress import reporting_progress_to
-
-if TYPE_CHECKING:
-    from rich.progress import Progress, TaskID
 
 T = TypeVar("T")
 QUIET_SECONDS = 1  # a quicker command shows no bar, and does not load what draws one
@@ -65,9 +65,6 @@ class _Bars:
 
     def _open(self) -> Progress:
         """Return the display of the bars, which is started on first use."""
-        from rich.console import Console  # noqa: PLC0415
-        from rich.progress import Progress  # noqa: PLC0415
-
         if self.display is None:
             self.display = Progress(
                 console=Console(stderr=True),

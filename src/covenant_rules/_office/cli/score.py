@@ -29,6 +29,9 @@ from covenant_rules._office.backups import write_document
 from covenant_rules._office.cli import options, screen
 from covenant_rules._office.cli.blocs import installed_rules, scorable_bloc, show_warnings
 from covenant_rules._office.formats import Format, format_names, format_of, require_file_format
+lazy from covenant_rules._engine.awards.conclude import conclude
+lazy from covenant_rules._load.office import find_office_file, read_office
+lazy from covenant_rules._office.cli.score_folders import score_many
 
 SIGNED_FORMATS = ("docx", "xlsx")  # their writers take the office too
 NOT_FOR_MANY_FOLDERS = "E595"
@@ -111,8 +114,6 @@ def score_command(  # noqa: PLR0913  (each is an option of the command)
         raise CycloptsError(msg=say("folders.jobs", language))
     # A folder of folders gives one table of all their units, in a way of its own.
     if folders := _folders_inside(path):
-        from covenant_rules._office.cli.score_folders import score_many  # noqa: PLC0415  (one bloc needs no workers)
-
         refused = _refused_options(
             path, format, out, period=period, reports=reports, registrations=registrations
         )
@@ -147,8 +148,6 @@ def score_command(  # noqa: PLR0913  (each is an option of the command)
     else:  # a table, which the console lays out
         screen.output().print(rendered)
     if concludes and standings.bloc.awards is not None:
-        from covenant_rules._engine.awards.conclude import conclude  # noqa: PLC0415  (a table of points needs no awards)
-
         show_warnings(conclude(standings).warnings, language)
     return screen.CLEAN
 
@@ -174,8 +173,6 @@ def _file_writer(
 
     def write(standings: Standings) -> None:
         if kind in SIGNED_FORMATS:
-            from covenant_rules._load.office import find_office_file, read_office  # noqa: PLC0415
-
             office = read_office(find_office_file(folder), standings.bloc)
             data = cast("Callable[..., bytes]", file_format.writer())(standings, language, office)
         else:

@@ -36,6 +36,8 @@ from covenant_rules._office.cli.blocs import bloc_to_mend, installed_rules, show
 from covenant_rules._office.cli.codes import FILE_EXISTS, UNSUPPORTED_FILE_TYPE
 from covenant_rules._office.cli.options import Folder, Lang
 from covenant_rules._office.cli.screen import CLEAN, document_language, language_of, write
+lazy from covenant_rules._load.workbook.reader import read_award_settings
+lazy from covenant_rules._office.xlsx.covenant import bloc_workbook
 
 XLSX = ".xlsx"
 SUFFIXES = (XLSX, ".yaml")
@@ -98,9 +100,6 @@ def sheet_command(path: Folder, *, out: Path, replace: bool = False, lang: Lang 
 
 def _workbook_of(bloc: Bloc, files: Files, registry: Registry, language: Language) -> bytes:
     """Return a workbook with all parts of *bloc*, which was loaded from *files*."""
-    from covenant_rules._load.workbook.reader import read_award_settings  # noqa: PLC0415
-    from covenant_rules._office.xlsx.covenant import bloc_workbook  # noqa: PLC0415  (Excel is heavy)
-
     parts = {
         name: python_values(parse_yaml(text, name, limit=MAX_UNIT_VALUES).value)
         for name, text in bloc.texts.items()

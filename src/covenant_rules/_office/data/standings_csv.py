@@ -5,15 +5,12 @@ from __future__ import annotations
 import csv
 from fractions import Fraction
 from io import StringIO
-from typing import TYPE_CHECKING
 
 from covenant_rules._common.language import SPREADSHEET_TRIGGERS, Language, exact_text
 from covenant_rules._engine.formula.rounding import TABLE_DECIMALS, round_exact
 from covenant_rules._engine.scoring.scorecard import STATUSES_WITH_KNOWN_TOTAL
 from covenant_rules._load.tabular.cells import BLOC
-
-if TYPE_CHECKING:
-    from covenant_rules._engine.scoring.standing import Standings
+lazy from covenant_rules._engine.scoring.standing import Standings
 
 
 def escape_for_spreadsheet(text: str) -> str:

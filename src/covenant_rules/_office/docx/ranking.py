@@ -4,7 +4,9 @@ from __future__ import annotations
 
 from collections.abc import Iterable, Iterator
 from fractions import Fraction
-from typing import TYPE_CHECKING, NamedTuple
+from typing import NamedTuple
+
+lazy from markupsafe import Markup
 
 from covenant_rules._common.language import Language, say
 from covenant_rules._engine.compiled.printed_numbers import format_points
@@ -23,9 +25,6 @@ from covenant_rules._explain.results.tables import (
 from covenant_rules._load.office import Body
 from covenant_rules._office.docx.tables import TEXT_WIDTH, Row, bar_chart, table
 from covenant_rules._office.docx.year import Year
-
-if TYPE_CHECKING:
-    from markupsafe import Markup
 
 RESCALE = "rescale"
 RANK_WIDTH = 13

@@ -9,9 +9,9 @@ from __future__ import annotations
 
 from collections import defaultdict
 from fractions import Fraction
-from typing import TYPE_CHECKING
 
 from attrs import evolve
+lazy from markupsafe import Markup
 
 from covenant_rules._common.language import say
 from covenant_rules._common.memo import once_per_value
@@ -34,9 +34,6 @@ from covenant_rules._explain.results.tables import content_table, ranking_table
 from covenant_rules._office.docx.tables import Row, table
 from covenant_rules._office.docx.year import Year
 from covenant_rules._office.narrative.letterhead import text_or
-
-if TYPE_CHECKING:
-    from markupsafe import Markup
 
 
 def write_form_01(year: Year, unit: str) -> bytes:

@@ -14,7 +14,10 @@ from functools import cache, lru_cache, partial
 from hashlib import sha256
 from importlib.resources import files
 from pathlib import PurePath
-from typing import TYPE_CHECKING
+
+from jinja2 import BytecodeCache, Environment, PackageLoader, StrictUndefined
+from markupsafe import Markup, escape
+lazy from jinja2.bccache import Bucket
 
 from covenant_rules._common.language import Text, word
 from covenant_rules._common.stages import stage_name
@@ -30,16 +33,10 @@ from covenant_rules._engine.compiled.titles import content_number, printed_numbe
 from covenant_rules._engine.formula.interval import Interval
 from covenant_rules._explain.results.standings import total_text
 from covenant_rules._office.narrative.half_year import is_half_year_of_bloc
-
-if TYPE_CHECKING:
-    from jinja2.bccache import Bucket
-
-    from covenant_rules._engine.scoring.scorecard import Scorecard
-    from covenant_rules._engine.scoring.standing import Standings
-    from covenant_rules._explain.account.ledger import Entry
-    from covenant_rules._explain.results.tables import PointsTable, Series
-from jinja2 import BytecodeCache, Environment, PackageLoader, StrictUndefined
-from markupsafe import Markup, escape
+lazy from covenant_rules._engine.scoring.scorecard import Scorecard
+lazy from covenant_rules._engine.scoring.standing import Standings
+lazy from covenant_rules._explain.account.ledger import Entry
+lazy from covenant_rules._explain.results.tables import PointsTable, Series
 
 EFFECTS = frozenset(Effect)
 PALETTE = 8  # colours for contents that the style sheet has

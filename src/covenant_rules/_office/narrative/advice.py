@@ -10,7 +10,6 @@ from collections.abc import Iterable, Mapping, Sequence
 from fractions import Fraction
 from functools import partial
 from math import floor, inf
-from typing import TYPE_CHECKING
 
 from attrs import frozen
 
@@ -26,12 +25,10 @@ from covenant_rules._engine.compiled.titles import printed_number, title_with_pe
 from covenant_rules._engine.formula.quantity import POINTS, UNITS_IN_WORDS, Quantity, Unit
 from covenant_rules._engine.scoring.scorecard import Scorecard, Status
 from covenant_rules._explain.results.missing import missing_items
-
-if TYPE_CHECKING:
-    from covenant_rules._analysis.gains import Gain, Gains
-    from covenant_rules._analysis.goals import Goal, GoalSearchResult, Way
-    from covenant_rules._analysis.reasons import Reason, Reasons
-    from covenant_rules._engine.compiled.bloc import Bloc
+lazy from covenant_rules._analysis.gains import Gain, Gains
+lazy from covenant_rules._analysis.goals import Goal, GoalSearchResult, Way
+lazy from covenant_rules._analysis.reasons import Reason, Reasons
+lazy from covenant_rules._engine.compiled.bloc import Bloc
 
 MOST_NAMED = 10  # units that have the most points of a node; of more it is said how many they are
 

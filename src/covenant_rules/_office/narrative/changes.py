@@ -10,7 +10,6 @@ from __future__ import annotations
 from collections.abc import Iterator, Mapping, Sequence
 from fractions import Fraction
 from functools import cached_property
-from typing import TYPE_CHECKING
 
 from attrs import frozen
 
@@ -24,10 +23,8 @@ from covenant_rules._engine.formula.quantity import ANY, Quantity
 from covenant_rules._engine.formula.tree import Apply, Constant, Symbol
 from covenant_rules._engine.model.terms import NotApplicable
 from covenant_rules._engine.rules.rule import Rule
-
-if TYPE_CHECKING:
-    from covenant_rules._analysis.assumptions import Assumption
-    from covenant_rules._analysis.editions import Difference
+lazy from covenant_rules._analysis.assumptions import Assumption
+lazy from covenant_rules._analysis.editions import Difference
 
 # The name alone would not say what these are.
 _KINDS_BEFORE_NAME = ("band", "setting", "target", "source")

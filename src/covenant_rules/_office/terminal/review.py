@@ -7,23 +7,20 @@ A *view* is one column: a stage, or one of two files of reports. A unit's first 
 from __future__ import annotations
 
 from collections.abc import Iterable, Iterator, Mapping
-from typing import TYPE_CHECKING
+
+lazy from rich.console import Console
 
 from covenant_rules._analysis.review import CRITERION, Inflation, NodeReview, Review, UnitReview
 from covenant_rules._common.language import Language, Text, word
 from covenant_rules._engine.compiled.titles import numbered_title
 from covenant_rules._office.narrative.review import ReviewWording, may_have_changed, review_text
-
-if TYPE_CHECKING:
-    from rich.console import Console
+lazy from covenant_rules._office.terminal.printing import print_lines, print_table
 
 MAX_NAMED = 3
 
 
 def print_review(console: Console, review: Review, language: Language, unit: str | None) -> None:
     """Print a review to *console*: the whole bloc with what moved, or one *unit* with every row."""
-    from covenant_rules._office.terminal.printing import print_lines, print_table  # noqa: PLC0415  (the page has no terminal)
-
     wording = ReviewWording(review)
     printed = wording.printed_review  # with its points rounded as printed
     views = Text.joined(" – ", wording.names)

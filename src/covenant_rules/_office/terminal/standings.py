@@ -9,7 +9,6 @@ from __future__ import annotations
 from collections.abc import Iterator, Sequence
 from functools import cached_property
 from textwrap import fill
-from typing import TYPE_CHECKING
 
 from attrs import evolve, frozen
 from rich.box import SIMPLE_HEAD
@@ -34,9 +33,7 @@ from covenant_rules._explain.results.tables import (
     standings_by_bloc,
 )
 from covenant_rules._office.terminal.printing import break_ranges
-
-if TYPE_CHECKING:
-    from covenant_rules._engine.scoring.standing import Standings
+lazy from covenant_rules._engine.scoring.standing import Standings
 
 ADDENDS = (RowKind.CONTENT, RowKind.STEP)
 LEAST_NAME = 14  # columns for the name of a unit

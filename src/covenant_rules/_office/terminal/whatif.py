@@ -6,20 +6,16 @@ Each scenario scores the bloc with other values for the *assumptions*. They are 
 from __future__ import annotations
 
 from fractions import Fraction
-from typing import TYPE_CHECKING
+lazy from collections.abc import Iterable
+
+lazy from rich.console import Console
 
 from covenant_rules._common.language import Language, Text, number_text, word
 from covenant_rules._engine.compiled.printed_numbers import rounded_percentages
 from covenant_rules._explain.account.mid_year import title_at_stage
 from covenant_rules._office.narrative.changes import ChangeWording
 from covenant_rules._office.terminal.printing import print_lines, print_table
-
-if TYPE_CHECKING:
-    from collections.abc import Iterable
-
-    from rich.console import Console
-
-    from covenant_rules._analysis.whatif import Scenarios
+lazy from covenant_rules._analysis.whatif import Scenarios
 
 
 def _say(key: str, *values: object) -> Text:

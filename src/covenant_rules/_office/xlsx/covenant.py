@@ -11,7 +11,7 @@ from collections import Counter
 from collections.abc import Iterable, Iterator, Mapping, Sequence
 from copy import deepcopy
 from textwrap import shorten
-from typing import TYPE_CHECKING, Any
+from typing import Any
 
 from covenant_rules._common.diagnostics import SpecError, stops_reading
 from covenant_rules._common.language import Language, Text, id_of, say
@@ -58,9 +58,7 @@ from covenant_rules._office.xlsx.covenant_book import (
     expand_title,
 )
 from covenant_rules._office.xlsx.review import take_review_rows, write_review
-
-if TYPE_CHECKING:
-    from covenant_rules._engine.rules.registry import Registry
+lazy from covenant_rules._engine.rules.registry import Registry
 
 SETTINGS = (
     "covenant", "edition", "title.vi", "title.en", "source", "scale", "year.from", "year.to", "registration_due",

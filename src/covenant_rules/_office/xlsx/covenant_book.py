@@ -11,7 +11,9 @@ import re
 from collections.abc import Mapping, Sequence
 from datetime import date
 from textwrap import shorten
-from typing import TYPE_CHECKING, Any
+from typing import Any
+
+lazy from xlsxwriter.worksheet import Worksheet
 
 from covenant_rules._common.diagnostics import ReportError, diagnostic
 from covenant_rules._common.language import Language, say, word, words
@@ -47,12 +49,8 @@ from covenant_rules._load.workbook.reader import (
     VALUE,
 )
 from covenant_rules._office.xlsx.writer import DIGITS, LONGEST_TEXT, Book, fit_row, set_up_page
-
-if TYPE_CHECKING:
-    from xlsxwriter.worksheet import Worksheet
-
-    from covenant_rules._engine.formula.reading import Parameter
-    from covenant_rules._engine.rules.registry import Registry
+lazy from covenant_rules._engine.formula.reading import Parameter
+lazy from covenant_rules._engine.rules.registry import Registry
 
 # Two columns that are not read back: the measures that a line is scored by, and what people note.
 REMARK, NOTE = "remark", "note"

@@ -12,9 +12,9 @@ from collections.abc import Iterable, Iterator, Mapping, Sequence
 from datetime import date
 from fractions import Fraction
 from itertools import filterfalse
-from typing import TYPE_CHECKING
 
 from attrs import define, evolve
+lazy from xlsxwriter.worksheet import Worksheet
 
 from covenant_rules._common.diagnostics import column_letters
 from covenant_rules._common.language import Language, say
@@ -74,9 +74,6 @@ from covenant_rules._office.xlsx.writer import (
     fits_one_row,
     set_up_page,
 )
-
-if TYPE_CHECKING:
-    from xlsxwriter.worksheet import Worksheet
 
 WIDTHS = (7, 40, 8, 11, 46, 13, 24, 9, 24)
 HEAD_ROW = 5

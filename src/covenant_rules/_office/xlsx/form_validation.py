@@ -7,9 +7,10 @@ from __future__ import annotations
 
 from collections.abc import Mapping
 from datetime import date
-from typing import TYPE_CHECKING, Any
+from typing import Any
 
 from attrs import define, evolve, field
+lazy from xlsxwriter.worksheet import Worksheet
 
 from covenant_rules._common.diagnostics import column_letters
 from covenant_rules._common.language import Language, exact_text, key_for_count, say
@@ -32,9 +33,6 @@ from covenant_rules._load.reports.form_layout import (
     without_hints,
 )
 from covenant_rules._office.xlsx.writer import clean_text
-
-if TYPE_CHECKING:
-    from xlsxwriter.worksheet import Worksheet
 
 FIRST_LIST_COLUMN = 20  # of the passport, counted from 0
 LONGEST_TITLE, LONGEST_MESSAGE = 32, 255  # what Excel shows beside a cell

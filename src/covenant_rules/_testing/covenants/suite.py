@@ -13,6 +13,7 @@ from os import PathLike
 
 from hypothesis import HealthCheck, Phase, given, settings
 from hypothesis import strategies as st
+lazy import pytest
 
 from covenant_rules._analysis.proofs.opening import TABLE_OUT_OF_ORDER
 from covenant_rules._analysis.proofs.proof import limits_as_interval, load_as_bloc
@@ -73,8 +74,6 @@ def invariants(
 
     >>> test_covenant = invariants("specs/nghe-an/du-thao/2025", total=(0, 100))  # pytest collects and runs it
     """
-    import pytest  # noqa: PLC0415  (the rest of this package runs without pytest)
-
     allowed = limits_as_interval(total)
 
     # Loaded inside the test, so that a wrong covenant fails it and does not stop pytest's collection.

@@ -14,7 +14,6 @@ from __future__ import annotations
 from collections.abc import Mapping
 from enum import Enum
 from math import prod
-from typing import TYPE_CHECKING
 
 from attrs import evolve, frozen
 
@@ -31,9 +30,8 @@ from covenant_rules._engine.formula.tracer.real_levels import (
     is_own_number,
 )
 from covenant_rules._engine.formula.tree import ZERO, Node
-
-if TYPE_CHECKING:
-    from covenant_rules._engine.formula.reading import Reader
+lazy from covenant_rules._engine.formula.reading import Reader
+lazy from covenant_rules._engine.formula.structure.equality import are_proved_equal
 
 MAY_DIVIDE_BY_ZERO = "P103"
 LEAST_SAMPLES = 256
@@ -209,9 +207,6 @@ def _differs(real: _Attempt, former: Traced) -> bool:
     Samples can miss a path that ties two figures, such as `0.9 <= done / due < 0.95`. So they decide only where
     the real trace was refused, or the proof is too long.
     """
-    # Few rules come so far, so starting does not import the proof.
-    from covenant_rules._engine.formula.structure.equality import are_proved_equal  # noqa: PLC0415
-
     if real.traced is None:
         paths = former.trace.paths
         count = MANY_SAMPLES

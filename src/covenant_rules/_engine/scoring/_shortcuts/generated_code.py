@@ -10,7 +10,6 @@ from __future__ import annotations
 from collections import Counter
 from collections.abc import Callable, Sequence
 from functools import partial
-from typing import TYPE_CHECKING
 
 from covenant_rules._common.memo import once_per_value
 from covenant_rules._common.semantics import undone
@@ -25,9 +24,8 @@ from covenant_rules._engine.scoring.evaluation import MAX_PARTICIPATIONS, Evalua
 from covenant_rules._engine.scoring.evidence import UnitEvidence
 from covenant_rules._engine.scoring.participation import Participation
 from covenant_rules._engine.scoring.shared_formula import compile_shared
-
-if TYPE_CHECKING:
-    from covenant_rules._engine.scoring._shortcuts.straight_line import StraightLine
+lazy from covenant_rules._engine.formula.program import UnsupportedFormulaError
+lazy from covenant_rules._engine.scoring._shortcuts.straight_line import StraightLine
 
 MANY_UNITS = 200  # compiling costs about as much as it saves on so many; measured
 FIRST_UNITS = 16  # the sample that shows which share of a bloc would gain from it
@@ -174,9 +172,6 @@ def _units_with_figures(evidence: UnitEvidence) -> int:
 
 
 def _compile(roots: Sequence[Node], example: UnitEvidence) -> StraightLine | None:
-    from covenant_rules._engine.formula.program import UnsupportedFormulaError  # noqa: PLC0415  (small blocs never need these)
-    from covenant_rules._engine.scoring._shortcuts.straight_line import StraightLine  # noqa: PLC0415
-
     try:
         return StraightLine(roots, example)
     except UnsupportedFormulaError:
