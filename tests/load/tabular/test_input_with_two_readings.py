@@ -114,7 +114,6 @@ def test_a_column_without_ordinary_per_cents_is_refused_whole():
     ("plan", "columns"),
     [
         (100, {"rate": ["0,8%", "90"]}),
-        (100, {"rate": [0.8, 90.0], "note": ["đã kiểm tra", ""]}),
         (100, {"rate": [0.8, 3.0]}),
         (2, {"rate": [0.8, 0.6]}),
     ],
@@ -128,20 +127,23 @@ def test_a_small_rate_with_one_reading_is_scored(plan, columns):
 
 @pytest.mark.parametrize("others", [1, 3000])
 @pytest.mark.parametrize("is_long", [False, True])
-def test_a_note_stands_for_the_sign_only_in_a_column_of_numbers(others, is_long, tmp_path):
+def test_only_the_sign_settles_a_small_rate_and_a_note_never_does(others, is_long, tmp_path):
     units = [AN, *(f"u{number}" for number in range(others))]
     frame = pl.DataFrame({"unit": units, "thu": 0.0, "rate": [0.8, *[85.0] * others], "note": "BC số 12"})
     if is_long:
         frame = frame.unpivot(index=["unit", "note"], variable_name="measure")
     as_text, data = frame.cast(pl.String), frame.write_csv().encode()
 
-    assert totals(frame)[AN] == earned(0, "0.8")
-    assert not cr.score(cr.load(covenant()), frame).bad
-    for reports in (frame.to_dicts(), as_text, data):
+    for reports in (frame, frame.to_dicts(), as_text, data):
         with pytest.raises(cr.SpecError, match="E530"):
             totals(reports)
-    assert [cell.found.code for cell in cr.score(cr.load(covenant()), as_text).bad] == ["E530"]
+    for table in (frame, as_text):
+        assert [cell.found.code for cell in cr.score(cr.load(covenant()), table).bad] == ["E530"]
     assert "E530" in batch_of(data, tmp_path)[1]
+
+    with_sign = as_text.with_columns(pl.col("value" if is_long else "rate").replace("0.8", "0.8%"))
+    assert totals(with_sign)[AN] == earned(0, "0.8")
+    assert not cr.score(cr.load(covenant()), with_sign).bad
 
 
 @pytest.mark.parametrize(
