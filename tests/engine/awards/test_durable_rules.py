@@ -16,7 +16,8 @@ from covenant_rules._engine.scoring.score import score
 from covenant_rules._office.cli import run
 
 MISSING = not durable.installed() and os.environ.get("COVENANT_RULES_DURABLE") != "required"
-ILLUSTRATED = Path(__file__).parents[3] / "specs" / "kien-giang" / "khoi-1" / "2017-illustration"
+ROOT = Path(__file__).parents[3]
+ILLUSTRATED = ROOT / "specs" / "kien-giang" / "khoi-1" / "2017-illustration"
 needed = pytest.mark.skipif(MISSING, reason="the extra `durable` needs a C compiler")
 POLICY = """
 awards:
@@ -64,6 +65,26 @@ def test_without_it_the_same_is_concluded(monkeypatch: pytest.MonkeyPatch, capsy
     assert conclude(standings) == first
     assert run(["awards", str(ILLUSTRATED), "--lang", "en"]) == 0
     assert capsys.readouterr().err == ""
+
+
+def test_a_broken_build_is_logged_once_and_the_same_is_concluded(monkeypatch, tmp_path, caplog):
+    standings = score(with_policy(bloc(UNITS), POLICY))
+    first = conclude(standings)
+    (tmp_path / "broken_engine.py").write_text(f"raise ImportError('undefined symbol in {tmp_path.name}')\n")
+    monkeypatch.syspath_prepend(tmp_path)
+    monkeypatch.setattr(durable, "MODULE", "broken_engine")
+    caplog.clear()
+
+    assert run(["awards", str(ILLUSTRATED), "--lang", "en"]) == 0
+    assert conclude(standings) == first
+
+    (logged,) = caplog.records
+    assert logged.levelname == "ERROR"  # the server drops this logger's warnings
+    assert "undefined symbol" in logged.message
+    commands = [line.strip() for line in logged.message.splitlines() if "CPPFLAGS" in line]
+    assert len(commands) == 2
+    for page in ("docs/install.md", "docs/vi/cai-dat.md"):
+        assert commands[0] in (ROOT / page).read_text(encoding="utf-8")
 
 
 @needed
