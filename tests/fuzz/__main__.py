@@ -1,6 +1,6 @@
 """Hostile input of every kind, for as long as it is asked.
 
-    python -m tests.fuzz --minutes 30 [--kind sheets ...] [--seed 1] [--found FOLDER] [--guided]
+    python -m tests.fuzz --minutes 30 [--kind sheets ...] [--seed 1] [--found FOLDER]
 
 Each kind gets its share of the time, in a process of its own that a watchdog kills when it hangs.
 What was found is made smaller and written to FOLDER; once it is mended it belongs to `tests/corpus`.
@@ -18,7 +18,6 @@ import subprocess
 import sys
 import tempfile
 import time
-from collections.abc import Sequence
 from pathlib import Path
 
 from attrs import define, field
@@ -82,15 +81,12 @@ def _gist(fault: str) -> str:
     return re.sub(r"[\d.]+", "#", fault.partition(";")[0])[:60]
 
 
-def campaign(kind: str, seed: int, seconds: float, found: Path, guide: Sequence[str] = ()) -> Tally:
-    """Run one kind for *seconds*, starting again after a hang or the death of the process.
-
-    *guide* is the folder that a campaign led by coverage works in; nothing stands for plain chance.
-    """
+def campaign(kind: str, seed: int, seconds: float, found: Path) -> Tally:
+    """Run one kind for *seconds*, starting again after a hang or the death of the process."""
     tally, end, again = Tally(), time.monotonic() + seconds, 0
     with tempfile.TemporaryDirectory() as name:
         while (left := end - time.monotonic()) > 1 or not again:
-            command = [sys.executable, "-m", "tests.fuzz", "--work", kind, str(seed + again), str(left), name, *guide]
+            command = [sys.executable, "-m", "tests.fuzz", "--work", kind, str(seed + again), str(left), name]
             again += 1
             with subprocess.Popen(command, cwd=ROOT, stdout=subprocess.PIPE, text=True) as process:
                 hung = _watch(process, tally, kind, found)
@@ -157,29 +153,21 @@ def _keep(found: Path, kind: str, fault: str, base: int, data: bytes) -> None:
 def main() -> int:
     """Read the command line and run the campaign; the exit code says whether anything was found."""
     if sys.argv[1:2] == ["--work"]:
-        kind, seed, seconds, *folders = sys.argv[2:]
-        if len(folders) > 1:
-            from tests.fuzz.guided import work as guided
-
-            guided(kind, int(seed), float(seconds), *map(Path, folders))
-        else:
-            work(kind, int(seed), float(seconds), *map(Path, folders))
+        kind, seed, seconds, folder = sys.argv[2:]
+        work(kind, int(seed), float(seconds), Path(folder))
         return 0
     parser = argparse.ArgumentParser(prog="python -m tests.fuzz", description=__doc__)
     parser.add_argument("--minutes", type=float, default=5)
     parser.add_argument("--kind", action="append", choices=sorted(KINDS))
     parser.add_argument("--seed", type=int, default=int(time.time()))
     parser.add_argument("--found", type=Path, default=Path("fuzz-found"))
-    parser.add_argument("--guided", action="store_true", help="led by coverage; needs atheris")
-    parser.add_argument("--corpus", default="fuzz-corpus", help="what led to new code, with --guided")
     asked = parser.parse_args()
-    guide = [str(Path(asked.corpus).absolute())] if asked.guided else []
     kinds, wrong = asked.kind or list(KINDS), 0
     print(
         f"seed {asked.seed}\n{'kind':17} {'executions':>10} {'crashes':>8} {'hangs':>6} {'slowest s':>10} {'most MB':>8}"
     )
     for kind in kinds:
-        tally = campaign(kind, asked.seed, asked.minutes * 60 / len(kinds), asked.found, guide)
+        tally = campaign(kind, asked.seed, asked.minutes * 60 / len(kinds), asked.found)
         wrong += tally.crashes + tally.hangs
         print(
             f"{kind:17} {tally.executions:10} {tally.crashes:8} {tally.hangs:6} {tally.slowest:10.2f} {tally.largest:8.0f}",
