@@ -1,13 +1,11 @@
 """Every type that a public function or method takes, returns or raises has a public name."""
 
-import ast
 import importlib
 import inspect
 import re
 import subprocess
 import sys
-from functools import cache
-from typing import get_args, get_origin
+from typing import TypeAliasType, get_args, get_origin
 
 import pytest
 
@@ -26,15 +24,8 @@ def is_ours(value):
     return value.__module__.startswith("covenant_rules")
 
 
-@cache
 def namespace(module_name):
-    """Return the names of a module, with those that it imports only for type checkers."""
-    module = sys.modules[module_name]
-    names = dict(vars(module))
-    for node in ast.parse(inspect.getsource(module)).body:
-        if isinstance(node, ast.If) and ast.unparse(node.test) == "TYPE_CHECKING":
-            exec(ast.unparse(node.body), names)
-    return names | vars(module)
+    return vars(sys.modules[module_name])
 
 
 def type_parameters(function):
@@ -44,6 +35,8 @@ def type_parameters(function):
 def classes_in(annotation, names):
     if isinstance(annotation, str):
         annotation = eval(annotation, names)
+    if isinstance(annotation, TypeAliasType):
+        annotation = annotation.__value__
     kind = get_origin(annotation) or annotation
     if inspect.isclass(kind) and is_ours(kind):
         yield kind

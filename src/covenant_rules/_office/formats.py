@@ -8,9 +8,10 @@ from __future__ import annotations
 import os
 from collections.abc import Callable, Mapping
 from importlib import import_module
-from typing import TYPE_CHECKING, cast
+from typing import cast
 
 from attrs import frozen
+lazy from rich.console import RenderableType
 
 from covenant_rules._common.arguments import require_type
 from covenant_rules._common.diagnostics import (
@@ -21,17 +22,12 @@ from covenant_rules._common.diagnostics import (
     importing_extra,
 )
 from covenant_rules._common.frozen import FrozenDict
+from covenant_rules._common.language import Language
 from covenant_rules._engine.rules.loading import find_entry_points, plugin_load_error
 from covenant_rules._engine.rules.registry import ALLOWED_PLUGINS_VARIABLE
-lazy from covenant_rules._engine.scoring import standing
+lazy from covenant_rules._engine.scoring.standing import Standings
 
-if TYPE_CHECKING:
-    from rich.console import RenderableType
-
-    from covenant_rules._common.language import Language
-    from covenant_rules._engine.scoring.standing import Standings
-
-    Writer = Callable[[Standings, Language], RenderableType | bytes]
+type Writer = Callable[[Standings, Language], RenderableType | bytes]
 
 GROUP = "covenant_rules.formats"
 
@@ -161,7 +157,7 @@ def render(standings: Standings, kind: str, *, language: Language = "vi") -> byt
     >>> b"don-vi-a" in cr.render(cr.score(bloc), "csv")
     True
     """
-    require_type(standings, standing.Standings, "standings")
+    require_type(standings, Standings, "standings")
     return require_file_format(kind, f".{kind}").file(standings, language)
 
 

@@ -23,6 +23,8 @@ from covenant_rules._engine.model.terms import REGISTERED, Unknown
 from covenant_rules._engine.model.values import Plain, Scalar
 from covenant_rules._engine.rules.figures import check_figure
 from covenant_rules._engine.rules.rule import POINTS_SETTING, Rule, bind_rule
+
+# `lines` imports this module too, since a rule's source may be a measure that another rule computes.
 lazy from covenant_rules._compiler.covenant.lines import Settings, settings_of, sources_of
 lazy from covenant_rules._compiler.covenant.scope import LineScope
 lazy from covenant_rules._compiler.documents.problems import PathKey, Problems
@@ -254,7 +256,6 @@ def _arguments(
     rule: Rule, shape: shapes.Measure, declared: Quantity, path: PathKey, scope: LineScope
 ) -> tuple[dict[str, Source], Settings] | None:
     """Compile a measure's `from` and `with` into the sources and the settings of its *rule*."""
-    # The two modules call each other, since a rule's source may be a measure that another rule computes.
     problems = scope.problems
     evidence = {} if shape.from_ is None else shape.from_
     if not isinstance(evidence, dict):

@@ -8,7 +8,6 @@ from __future__ import annotations
 
 from collections.abc import Callable, Hashable, Iterable, Mapping, Sequence
 from fractions import Fraction
-from typing import TYPE_CHECKING
 
 from attrs import define, evolve, field, frozen
 
@@ -26,11 +25,9 @@ from covenant_rules._engine.compiled.own_lines import OWN_TITLE
 from covenant_rules._engine.compiled.setting_units import Setting
 from covenant_rules._engine.formula.quantity import Quantity
 from covenant_rules._engine.formula.tree import Symbol
+from covenant_rules._engine.model import covenant as shapes
 
-if TYPE_CHECKING:
-    from covenant_rules._engine.model import covenant as shapes
-
-    Compile = Callable[[shapes.Filling, Criterion, PathKey, LineScope], Filling | None]
+type Compile = Callable[[shapes.Filling, Criterion, PathKey, LineScope], Filling | None]
 
 # A frame holds the arguments of all units over one denominator, in 128 bits.
 MAX_SCALE = 10**18
