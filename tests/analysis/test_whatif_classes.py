@@ -1,4 +1,4 @@
-"""Classes per scenario: the first class whose band of points holds the total, and nothing beside points."""
+"""Classes per scenario: the first class whose band of points holds the total, unless something else could change it."""
 
 from __future__ import annotations
 
@@ -9,6 +9,7 @@ import pyarrow as pa
 import pytest
 
 import covenant_rules as cr
+from covenant_rules import model as m
 from covenant_rules._analysis.whatif import Assumption, Draws, steps, what_if
 from covenant_rules._engine.rules.registry import Registry
 from covenant_rules._office.cli import run
@@ -116,3 +117,54 @@ def test_without_classes_nothing_is_said_of_them(tmp_path):
     assert "class" not in pa.table(found).column_names
     with pytest.raises(KeyError):
         found.classes("nobody")
+
+
+NO_VIOLATION = m.Not(m.Marked("violation", "any"))
+DISCIPLINED = m.Facts(violations=[m.Violation("y", "discipline")])
+VETO = m.Named("veto", "Veto", [m.Marked("violation", "any")])
+
+
+def scenario_and_concluded_classes(lines=(), top=None, assumed=None, **keys):
+    """x, y and z have 96, 93 and 70 points. The one scenario changes nothing, unless something is *assumed*."""
+    criteria = [m.Criterion("1", "Work", 100, rule="core.percentage")]
+    rows = [{"unit": unit, "1": rate} for unit, rate in {"x": 96, "y": 93, "z": 70}.items()]
+    measures = {}
+    if lines:
+        criteria.append(m.Criterion("2", "Conduct", 0, lines=lines))
+        measures["cases"] = m.Measure("Cases", "count", low=0, high=9)
+        rows = [row | {"cases": int(row["unit"] == "y")} for row in rows]
+    classes = [m.ClassRule("a", "A", ">= 90", **(top or {})), m.ClassRule("b", "B", "< 90")]
+    awards = m.Awards(compare="rounded", classes=classes, **keys)
+    bloc = cr.load(cr.covenant_of("Staff", criteria, measures=measures), reports=rows, awards=awards)
+    scenarios = what_if(bloc, [assumed or Assumption("standard", "1", [100])])
+    concluded = cr.conclude(cr.score(bloc)).classes
+    return [scenarios.classes(unit)[0] for unit in "xyz"], [concluded[unit] for unit in "xyz"]
+
+
+@pytest.mark.parametrize(
+    ("keys", "expected"),
+    [
+        ({}, ["a", "a", "b"]),
+        ({"top": {"quota": m.Quota("points", at_most=1), "otherwise": "next"}}, [None, None, "b"]),
+        ({"top": {"floors": m.Floors(criteria=95), "otherwise": "next"}}, [None, None, "b"]),
+        ({"top": {"when": [NO_VIOLATION], "otherwise": "next"}, "facts": DISCIPLINED}, ["a", None, "b"]),
+        ({"vetoes": [VETO], "vetoed": "b", "facts": DISCIPLINED}, ["a", None, "b"]),
+        ({"vetoes": [VETO], "vetoed": "b", "facts": m.Facts(violations=[m.Violation("z", "late")])}, ["a", "a", "b"]),
+        ({"unclassified": [m.Unclassified("out", "Out", VETO.when)], "facts": DISCIPLINED}, ["a", None, "b"]),
+        ({"facts": m.Facts(decided=[m.Decided("z", "a", "The head", "A flood")])}, ["a", "a", None]),
+    ],
+    ids=["points", "quota", "floor", "condition", "veto", "idle veto", "unclassified", "decision"],
+)
+def test_a_scenario_names_a_class_only_where_the_total_decides_it(keys, expected):
+    named, concluded = scenario_and_concluded_classes(**keys)
+
+    assert named == expected
+    assert all(name in (None, right) for name, right in zip(named, concluded, strict=True))
+
+
+def test_an_assumed_figure_may_bring_a_veto():
+    lines = [m.Line(veto="core.per_case", with_={"each": 1}, from_={"count": "cases"})]
+    one_case = Assumption("evidence", "cases", [1], unit="x")
+
+    assert scenario_and_concluded_classes(lines, vetoed="b")[0] == ["a", None, "b"]
+    assert scenario_and_concluded_classes(lines, vetoed="b", assumed=one_case)[0] == [None, None, "b"]

@@ -5,7 +5,7 @@ Start at the file of the question:
 - Where were points lost? `reasons.py`. What would gain some? `gains.py`. What reaches a rank or class? `goals.py`.
 - What changed between stages? `review.py`. Between editions? `editions.py` lists it, and `impact.py` scores it.
 - What if? `whatif.py` ranks the scenarios that `scenario_totals.py` computes. `assumptions.py` says what they may vary,
-  and `scenario_file.py` reads that from YAML.
+  and `scenario_file.py` reads that from YAML. `scenario_classes.py` names the classes that the totals decide.
 - Which results may be mistyped? `farthest_results.py`. Does other software score exactly? `golden.py`.
 - What holds for every possible report? `proofs/`.
 

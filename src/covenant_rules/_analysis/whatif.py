@@ -10,7 +10,7 @@ from __future__ import annotations
 from collections import Counter
 from collections.abc import Callable, Collection, Iterator, Mapping, Sequence
 from fractions import Fraction
-from functools import cache, partial
+from functools import cache, cached_property, partial
 from itertools import product
 from math import prod
 from operator import itemgetter
@@ -35,12 +35,13 @@ from covenant_rules._common.names import UnitKey, unit_id
 from covenant_rules._engine.compiled.bloc import Bloc, require_accepted, unknown_unit_error
 from covenant_rules._engine.compiled.covenant import Covenant
 from covenant_rules._engine.formula.interval import Interval
-from covenant_rules._engine.formula.table import Band
 from covenant_rules._engine.scoring.lazy_card import with_totals
 from covenant_rules._engine.scoring.ranking import Place, decided_places, rank
 from covenant_rules._engine.scoring.report_checks import choose_stage
+from covenant_rules._engine.scoring.score import score
 from covenant_rules._engine.scoring.scorecard import Scorecard
 from covenant_rules._engine.scoring.standing import Position
+lazy from covenant_rules._analysis.scenario_classes import ScenarioClasses
 
 __all__ = ["Assumption", "Draws", "Scenarios", "steps", "what_if"]
 
@@ -114,10 +115,10 @@ class Scenarios:
         return best, worst
 
     def classes(self, unit: UnitKey) -> list[str | None]:
-        """Return the class of a unit by its points in every scenario, None while it is not decided.
+        """Return the class of a unit in every scenario, where its total decides it.
 
-        Points alone decide here: a class may still be lost to a floor, a condition, a veto or a
-        quota, on which `cr.conclude` rules. Without classes in `awards.yaml` all are None.
+        It is None where a missing figure, a quota, a floor, a condition, a veto or a decision could change
+        the class; `cr.conclude` rules on those. Without classes in `awards.yaml` all are None.
 
         Raises:
             UnknownUnitError: no such unit is ranked; it is a `KeyError`.
@@ -125,7 +126,7 @@ class Scenarios:
         return [self._class_of(card) for card in self._of(unit, self.cards)]
 
     def class_shares(self, unit: UnitKey) -> Mapping[str | None, Fraction]:
-        """Return in what share of the scenarios a unit has each class by points, the best first."""
+        """Return in what share of the scenarios a unit has each class, the best first."""
         counts = Counter(self.classes(unit))
         classes = () if self.bloc.awards is None else self.bloc.awards.classes
         order = (*(rule.id for rule in classes), None)
@@ -144,16 +145,14 @@ class Scenarios:
         return by_unit[unit]
 
     def _class_of(self, card: Scorecard) -> str | None:
-        """Return the first class whose band holds the points, None while they may be in several."""
+        return None if self._classes is None else self._classes.of(card)
+
+    @cached_property
+    def _classes(self) -> ScenarioClasses | None:
         policy = self.bloc.awards
-        if policy is None:
+        if policy is None or not policy.classes:
             return None
-        points = card.total if policy.rounded else card.unrounded
-        for rule in policy.classes:  # the best first
-            if rule.points.meets(points):
-                is_certain = rule.points.covers(Band(points.low, points.high))
-                return rule.id if is_certain else None
-        return None
+        return ScenarioClasses(policy, score(self.bloc, stage=self.stage), self.assumptions)
 
     def table(self) -> Any:
         """Return a row for each scenario and ranked unit, as a `polars.DataFrame`.
