@@ -232,6 +232,29 @@ def test_votes_reach_their_computed_share_and_do_not_pass_it(share):
     assert winners(vote(f"> {percent}", part, whole)) == 0
 
 
+def class_under(floor, points, standard):
+    covenant = cr.covenant_of("Floors", [m.Criterion("a", "A", standard, graded=1)])
+    top = m.ClassRule("top", "Top", ">= 0", floors=floor, otherwise="none")
+    bloc = cr.load(covenant, reports=[{"unit": "u", "a": points}], awards=m.Awards(compare="rounded", classes=[top]))
+    return cr.conclude(cr.score(bloc)).classes["u"]
+
+
+@settings(max_examples=5, deadline=None)
+@given(SHARES, st.sampled_from(["criteria", "contents"]))
+@example((20, 30), "criteria")
+@example((20, 30), "contents")
+def test_points_reach_their_computed_floor(share, level):
+    part, whole = share
+    floor = m.Floors(**{level: 100 * part / whole})
+
+    assert class_under(floor, part, whole) == "top"
+    assert class_under(floor, part - 1, whole) is None
+
+
+def test_a_typed_floor_is_never_moved():
+    assert class_under(m.Floors(criteria=66.67), 20, 30) is None
+
+
 @pytest.mark.parametrize("typed", ["66.666666667", "51.123456993", "99.9999999999999"])
 def test_a_typed_majority_is_never_moved(typed):
     (ballot,) = year(vote(f"> {typed} %", 6, 9)).awards.ballots
