@@ -97,3 +97,34 @@ def test_votes_for_somebody_whom_the_ballot_cannot_choose_are_refused(rules, ref
     both = voted(rules, present=5, votes={"lan": 3, "b": 2})
     assert refusals(both) == ["E666"] * len(refused)
     assert "E666" not in refusals(voted(rules, present=5, votes={who: 0}))
+
+
+def merit_winners(count, places=1, proposed=("lan",), **facts):
+    quota = ONE | {"at_most": places, "order": "votes", "ballot": "v"}
+    facts |= {"people": PEOPLE, "proposed": {"merit": list(proposed)}, "ballots": {"v": count}}
+    values = parts({"a": 90}, facts=facts)
+    rules = {"ballots": [BALLOT], "withdrawal": "move_up", "awards": [award("merit", PASSED, to="people", quota=quota)]}
+    values["awards"] |= rules
+    return sorted(given.unit for given in cr.conclude(cr.score(cr.load(**values))).awards)
+
+
+@pytest.mark.parametrize(
+    ("count", "places", "with_minh"),
+    [
+        ({"present": 5, "votes": {"lan": 3, "minh": 5}}, 1, ["minh"]),
+        ({"present": 5, "votes": {"lan": 5, "minh": 3}}, 2, ["lan", "minh"]),
+        ({"present": 5, "votes": {"lan": 4, "minh": 4}}, 1, []),  # a tie for the meeting
+        ({"stated": ["minh"]}, 1, ["minh"]),
+    ],
+)
+def test_the_voters_choice_who_is_on_no_list_is_refused(count, places, with_minh):
+    with pytest.raises(cr.SpecError, match=r"E668.*Minh"):
+        merit_winners(count, places)
+
+    assert merit_winners(count, places, proposed=["lan", "minh"]) == with_minh
+    assert "minh" not in merit_winners(count, places, withdrawn=[{"unit": "minh", "because": "declines"}])
+
+
+@pytest.mark.parametrize(("votes", "places"), [({"lan": 3, "minh": 1}, 2), ({"lan": 5, "minh": 3}, 1)])
+def test_votes_for_somebody_on_no_list_pass_if_they_fail_or_are_outvoted(votes, places):
+    assert merit_winners({"present": 5, "votes": votes}, places) == ["lan"]

@@ -230,8 +230,10 @@ def test_a_record_is_rounded_down_as_its_release_did_in_the_first_row_too(releas
     assert [verification.standings[unit].total for unit in ("u000", "u199")] == [first_total, -1]
 
 
-@pytest.mark.parametrize(("name", "winners"), [("reversed-dates", []), ("votes-for-a-person", ["birch"])])
-def test_a_record_of_0_25_with_input_that_is_now_refused_verifies(name, winners):
+@pytest.mark.parametrize(
+    ("name", "winners"), [("reversed-dates", []), ("votes-for-a-person", ["birch"]), ("winner-on-no-list", [])]
+)
+def test_an_old_record_with_input_that_is_now_refused_verifies(name, winners):
     verification = cr.verify((HERE / f"refused/{name}.json").read_bytes())
     assert verification.corrections == ("contradictions-are-refused",)
     assert [unit["unit"] for unit in verification.standings.to_dict()["units"] if unit["awards"]] == winners
