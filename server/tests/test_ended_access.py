@@ -1,4 +1,5 @@
-"""Whatever is backed up and restored, and in whatever order, access that was ended stays ended.
+"""Whatever is backed up and restored, and in whatever order, access that was ended stays ended, and no password opens
+another person's account.
 
 A backup needs committed data, so each check runs in a process of its own, from `restores.py`.
 """
@@ -26,7 +27,9 @@ def run(installation, *arguments):
 def test_backups_restores_and_endings_in_any_order(installation, pytestconfig):
     first = pytestconfig.getoption("first_seed")
     count = pytestconfig.getoption("long_sequences")
-    assert int(run(installation, "drawn", first, count)) > 0  # so often did a backup hold what had been ended
+    ended_in_backups, reused_names = map(int, run(installation, "drawn", first, count).split())
+    assert ended_in_backups > 0
+    assert reused_names > 0
 
 
 @pytest.mark.slow

@@ -1,6 +1,7 @@
 """What the page for operators says, done to real processes: upgrade, back up, restore, stop, and run behind nginx."""
 
 import gzip
+import lzma
 import os
 import re
 import shlex
@@ -24,6 +25,10 @@ from .pages import PASSWORD
 from .processes import COMMAND, Remote, free_port, program
 
 RELEASED = ROOT / "tests/released/dc4eef3/server"
+STORED_DATABASES = sorted(
+    path for name in ("year.sqlite3*", "backup.xz") for path in ROOT.glob(f"tests/released/*/server/**/{name}")
+)
+UNPACK = {".sqlite3": bytes, ".gz": gzip.decompress, ".xz": lzma.decompress}
 DEPLOY = ROOT / "server/deploy"
 UNCHANGED = {
     "member": "id, name, key",
@@ -118,6 +123,25 @@ def test_the_data_of_version_0_2_migrate_whole_and_a_restore_is_announced(instal
     server.run("restore", backup).check_returncode()
     assert "được khôi phục từ bản sao lưu" in head.submit(f"/join/{link}", {"person": "Người thử"}).text
     assert [year for kind, year in server.rows("event", "kind, year_id") if kind == "restore" and year] == [1]
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("stored", STORED_DATABASES, ids=lambda path: str(path.relative_to(ROOT)))
+def test_every_stored_database_restores_whole_and_its_accounts_keep_their_revocations(installation, tmp_path, stored):
+    file = tmp_path / "stored.sqlite3"
+    file.write_bytes(UNPACK[stored.suffix](stored.read_bytes()))
+    columns = {"member": "id, name, password", "figure": "id, unit, measure, value", "publication": "id, record"}
+    with closing(sqlite3.connect(file)) as database:
+        before = {
+            table: database.execute(f"SELECT {listed} FROM covenant_rules_server_{table} ORDER BY id").fetchall()
+            for table, listed in columns.items()
+        }
+    server = installation()
+    server.run("restore", file).check_returncode()
+
+    assert {table: server.rows(table, listed) for table, listed in columns.items()} == before
+    names, identities = zip(*server.rows("member", "name, identity"), strict=True)
+    assert identities == names  # stored revocations stand under the names
 
 
 def copy_to_postgresql(server, stored, tables, migration):

@@ -141,6 +141,16 @@ def test_who_leaves_is_named_in_other_years_and_can_be_locked_out(bloc):
     assert "không đúng" in clerk.sign_in("can-bo").text
 
 
+def test_the_list_for_forgotten_passwords_marks_closed_accounts(database):
+    admin = account("quan-tri", (None, "admin", ""))
+    account("can-bo")
+    page = admin.post("/admin/people", {"close": Member.objects.get(name="can-bo").pk})
+
+    closed, in_use = page.main.xpath(".//select[@name='account']/option/text()")
+    assert closed.startswith("can-bo (Can-Bo) · đã khóa")
+    assert in_use == "quan-tri (Quan-Tri)"
+
+
 def test_the_command_sets_a_password(database, monkeypatch):
     account("quantri", (None, "admin", ""))
     monkeypatch.setattr("getpass.getpass", lambda prompt: "câu mới dài hơn")
