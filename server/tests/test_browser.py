@@ -758,6 +758,48 @@ def test_a_draft_on_offer_outlasts_the_saving_of_anything_else(enter, installati
     assert (offer.is_visible(), clerk.page.evaluate("localStorage.length")) == (False, 0)
 
 
+def test_a_draft_is_offered_above_the_form_and_outlasts_typing_in_its_rows(enter, installation):
+    clerk = clerk_at_a_form(enter, installation().start())
+    clerk.write("Thu ngân sách", "35").write("Minh chứng, ghi chú: Cải cách", "theo sổ")
+    clerk.page.reload()
+
+    first_control = clerk.page.locator("#figures :is(button, input, select, textarea):visible").first
+    expect(first_control).to_have_text("Điền lại", timeout=5_000)
+    clerk.write("Minh chứng, ghi chú: Thu ngân sách", "báo cáo 12").write("Cải cách", "25")
+    clerk.examine("draft-on-offer")
+    first_control.click()
+
+    labels = ("Thu ngân sách", "Minh chứng, ghi chú: Thu ngân sách", "Cải cách", "Minh chứng, ghi chú: Cải cách")
+    assert [clerk.field(label).input_value() for label in labels] == ["35", "báo cáo 12", "25", "theo sổ"]
+    clerk.press("Lưu").see("Đã lưu 2 mục")
+    assert clerk.page.evaluate("localStorage.length") == 0
+
+
+def test_signing_out_asks_before_it_erases_a_draft(enter, installation):
+    clerk = clerk_at_a_form(enter, installation().start()).write("Cải cách", "25").press("Bảng chung")
+    other_tab = Person(clerk.page.context.new_page(), keyboard=False, pictures=None)
+    other_tab.page.goto(clerk.page.url)
+    questions = []
+    other_tab.page.once("dialog", lambda dialog: (questions.append(dialog.message), dialog.dismiss()))
+
+    other_tab.click("Đăng xuất")
+    assert ["chưa lưu" in question for question in questions] == [True]
+    assert other_tab.press("Các khối").see("Cụm").page.evaluate("localStorage.length") == 1
+    assert clerk.press("Đăng xuất").see("Mật khẩu").page.evaluate("localStorage.length") == 0  # this tab answers yes
+
+
+def test_a_server_that_hangs_leaves_no_earlier_saved_standing(enter, installation):
+    clerk = clerk_at_a_form(enter, installation().start()).write("Cải cách", "25").press("Lưu").see("Đã lưu 1 mục")
+    unanswered = []
+    clerk.page.route("**/health", lambda route: unanswered.append(route))  # noqa: PLW0108  (Playwright needs a function)
+
+    clerk.write("Chế độ", "9").click("Lưu")
+    assert clerk.page.locator(".message.success").count() == 0
+    clerk.see("Chưa gửi được đến máy chủ")
+    clerk.page.unroute("**/health")
+    assert clerk.press("Lưu").see("Đã lưu 1 mục").field("Chế độ").input_value() == "9"
+
+
 def test_typed_figures_outlast_a_sign_in_that_expires(enter, installation):
     server = installation().start()
     clerk = clerk_at_a_form(enter, server).write("Cải cách", "25").write("Chế độ", "9")
