@@ -49,6 +49,7 @@ IN_SOURCES = {
     "merged-label-is-no-unit",
     "scale-before-digits-is-read",
     "renumbering-is-followed",
+    "title-names-its-own-sort",
     "answers-keep-their-heading",
     "scores-keep-their-heading",
     "merged-title-keeps-its-column",

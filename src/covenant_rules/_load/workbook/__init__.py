@@ -5,8 +5,9 @@ Start at `reader.py`, which works in this order:
 1. `worksheet_tables.py` recognises each worksheet by its *main key*, such as `kind` for the criteria.
 2. `criteria_rows.py`, `entry_rows.py`, `links.py` and `review.py` read the rows. `cell_values.py` reads one cell, with
    its lists (`cell_syntax.py`), its words for ids (`cell_words.py`) and its Vietnamese phrases (`phrases.py`).
-3. `completion.py` puts in `slots.py`, `typed_rules.py`, the edits on Review (`shared_rules.py`, `reviewer.py`) and the
-   targets (`targets.py`, `target_headers.py`). `renumbering.py` finds the criteria whose numbers have changed.
+3. `completion.py` turns titles into ids (`titles.py`). It puts in `slots.py`, `typed_rules.py`, the edits on Review
+   (`shared_rules.py`, `reviewer.py`) and the targets (`targets.py`, `target_headers.py`). `renumbering.py` finds the
+   criteria whose numbers have changed.
 
 The *book* (`workbook_values.py`) gathers the values as the YAML files would hold them, and a *path* leads to one, such
 as `("units", 0)`. The *policy* is the content of `awards.yaml`. A `Grid` is a worksheet, and a `Box` is a cell. A

@@ -10,8 +10,8 @@ from collections.abc import Iterator, Mapping
 from functools import partial
 from typing import Any
 
-from covenant_rules._common.diagnostics import SpecError, diagnostic
-from covenant_rules._common.language import Text, word
+from covenant_rules._common.diagnostics import Span, SpecError, diagnostic
+from covenant_rules._common.language import Text, id_of, word
 from covenant_rules._common.names import distinct_ids, name_key
 from covenant_rules._load.tabular.grid import Box
 from covenant_rules._load.tabular.rows import skipped_rows_warning
@@ -41,7 +41,7 @@ def read_measures(book: WorkbookValues, rows: Iterator[Row]) -> None:
     """Read each measure under its id, and report an id that is taken."""
     measures = book.values.setdefault("measures", {})
     for row in rows:
-        measure_id, span = book.register_id(dict(row))
+        measure_id, span = _id_of_row(dict(row))
         path = ("measures", measure_id)
         if measure_id in measures:
             book.errors.append(diagnostic(WRITTEN_TWICE, span, key=measure_id))
@@ -177,7 +177,7 @@ def _add_entry(
     id_key: str,
 ) -> str:
     """Read the cells of a row into a new one of *entries*, whose id stands under *id_key*; return the id."""
-    entry_id, span = book.register_id(cells)
+    entry_id, span = _id_of_row(cells)
     path = (*list_path, len(entries))
     body: dict[str, Any] = {}
     entries.append(body)
@@ -185,6 +185,14 @@ def _add_entry(
     book.put(body, path, (id_key,), entry_id, span)
     book.fill(body, path, [(key, box) for key, box in cells.items() if key != "id"])
     return entry_id
+
+
+def _id_of_row(cells: Mapping[str, Box]) -> tuple[str, Span]:
+    """Return the id of a row and its place. Without one it is made from the title: `co-thi-dua` of `Cờ thi đua`."""
+    if box := cells.get("id"):
+        return box.text, box.span
+    title = cells.get("title.vi") or cells.get("title.en") or next(iter(cells.values()))
+    return id_of(title.text), title.span
 
 
 def read_links(book: WorkbookValues, rows: Iterator[Row]) -> None:

@@ -63,6 +63,18 @@ def band_from_words(text: str) -> str:
     return text
 
 
+def range_from_words(text: str) -> str:
+    """Return a range of classes or levels that is said in Vietnamese with its sign; any other text as it is.
+
+    >>> range_from_words("Tốt trở lên"), range_from_words("từ Khá trở xuống")
+    ('>= Tốt', '<= Khá')
+    """
+    match = re.fullmatch("(?:từ )?(.+) trở (?:(lên)|xuống)", text, re.IGNORECASE)
+    if match is None:
+        return text
+    return f"{'>=' if match[2] else '<='} {match[1]}"
+
+
 def band_in_words(text: str) -> str:
     """Return a band of the files as people say it in Vietnamese; any other text as it is.
 

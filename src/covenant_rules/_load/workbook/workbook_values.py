@@ -5,7 +5,7 @@ A *body* is the mapping at a path, and a `Span` is the place of a cell.
 
 from __future__ import annotations
 
-from collections.abc import Mapping, Sequence
+from collections.abc import Sequence
 from typing import Any
 
 from attrs import define, field, frozen
@@ -18,7 +18,6 @@ from covenant_rules._common.diagnostics import (
     diagnostic,
     stops_reading,
 )
-from covenant_rules._common.language import id_of
 from covenant_rules._load.tabular.grid import Box
 from covenant_rules._load.workbook.cell_syntax import WRITTEN_TWICE
 from covenant_rules._load.workbook.cell_values import read_cell
@@ -53,7 +52,6 @@ class WorkbookValues:
     values: dict[str, Any] = field(factory=dict)
     cells: dict[PathKey, Span] = field(factory=dict)
     errors: list[Diagnostic] = field(factory=Findings)
-    ids_by_title: dict[str, set[str]] = field(factory=dict)
     bodies_with_measures: list[dict[str, Any]] = field(factory=list)  # they have the key `from`
     target_headers: dict[str, Header] = field(factory=dict)  # by the keys of their columns
     target_cells: list[TargetCell] = field(factory=list)
@@ -108,17 +106,6 @@ class WorkbookValues:
         else:
             related = (self.cells.get(here, span),)
             self.errors.append(diagnostic(WRITTEN_TWICE, span, related=related, key=key))
-
-    def register_id(self, cells: Mapping[str, Box]) -> tuple[str, Span]:
-        """Return the id of a row and its place, and note the id so that other cells may call the row by its title.
-
-        A row without an id gets one from its title: `co-thi-dua` from `Cờ thi đua` (emulation flag).
-        """
-        title = cells.get("title.vi") or cells.get("title.en") or next(iter(cells.values()))
-        box = cells.get("id", title)
-        row_id = box.text if "id" in cells else id_of(title.text)
-        self.ids_by_title.setdefault(title.text, set()).add(row_id)
-        return row_id, box.span
 
     def cell_around(self, path: PathKey) -> Span:
         """Return the cell of the value at *path*, or else that of the nearest value that contains it."""

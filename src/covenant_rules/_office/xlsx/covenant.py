@@ -26,16 +26,12 @@ from covenant_rules._load.compiled_definition import read_covenant
 from covenant_rules._load.workbook import period_rows, slots
 from covenant_rules._load.workbook import reader as layout
 from covenant_rules._load.workbook.amount_decimals import AMOUNT_DECIMALS
-from covenant_rules._load.workbook.cell_syntax import (
-    cell_text,
-    facts_in_lines,
-    rename_values,
-    words_to_ids,
-)
+from covenant_rules._load.workbook.cell_syntax import cell_text, facts_in_lines, words_to_ids
 from covenant_rules._load.workbook.earlier_awards import EARLIER, earlier_in_lines
 from covenant_rules._load.workbook.links import COLUMNS as LINK_COLUMNS
 from covenant_rules._load.workbook.links import LINKS, link_rows
 from covenant_rules._load.workbook.membership import move_groups_to_rows
+from covenant_rules._load.workbook.policy_names import RULE_SORTS, rename_in_condition
 from covenant_rules._load.workbook.reader import (
     AWARDS,
     ELECTION_KEYS,
@@ -112,12 +108,8 @@ def bloc_workbook(
     # Write the worksheets, in the order of their tabs.
     _write_criteria(book, contents, measures)
     unit_rows = [_unit_row(unit) for unit in units]
-    # The worksheet of awards must know which titles units and measures have. They are noted now, since writing a row
-    # empties it.
-    other_titles = [_title(row["title"], "vi") for row in unit_rows]
-    other_titles += [_title(measure["title"], "vi") for _, measure in measures]
     _write_units(book, unit_rows, targets, target_heads, policy)
-    _write_awards(book, policy, other_titles)
+    _write_awards(book, policy)
     _write_general(book, body, policy)
     measure_rows = ({"id": name, **measure} for name, measure in measures)
     book.write_table("measures", layout.MEASURES, _flat(measure_rows))
@@ -310,7 +302,7 @@ def _unit_row(unit: Values) -> Values:
 # Awards and General
 
 
-def _write_awards(book: CovenantBook, policy: Values, other_titles: Sequence[str]) -> None:
+def _write_awards(book: CovenantBook, policy: Values) -> None:
     """Write the worksheet of classes, awards, ballots and the like, which are taken out of *policy*."""
     period_rows.prepare_for_cells(policy)
     of_periods = [
@@ -321,7 +313,7 @@ def _write_awards(book: CovenantBook, policy: Values, other_titles: Sequence[str
         {SORT: say(f"worksheets.sort_{section}", book.language), **rule}
         for section, rule in (*of_periods, *_take_policy_rules(policy))
     ]
-    _use_titles_in_conditions(rows, other_titles)
+    _use_titles_in_conditions(rows)
     needless = () if book.has_periods or of_periods else period_rows.COLUMNS
     book.write_table(AWARDS, [key for key in layout.POLICY if key not in needless], _flat(rows))
 
@@ -357,14 +349,14 @@ def _take_quota(rule: Values, section: str) -> Values:
     return quota
 
 
-def _use_titles_in_conditions(rules: Sequence[Values], other_titles: Sequence[str]) -> None:
-    """Replace ids by titles in the conditions of *rules*, in place, since people read titles more easily.
+def _use_titles_in_conditions(rules: Sequence[Values]) -> None:
+    """Replace the ids of *rules* by their titles in their conditions, in place, since people read those more easily.
 
-    Reading the workbook must give the same id back. So a title is used only if the id was made from it, nothing else
-    has it, and it is none of the workbook's own keywords. *other_titles* are those of units and measures.
+    Reading the workbook must give the same id back. So a title is used only if the id was made from it, no other rule
+    has it as its title or id, and it is none of the workbook's own keywords.
     """
     titles = [_title(rule["title"], "vi") for rule in rules]
-    counts = Counter([*titles, *other_titles])
+    counts = Counter([*titles, *(rule["id"] for rule in rules)])
     title_by_id = {
         rule["id"]: title
         for rule, title in zip(rules, titles, strict=True)
@@ -372,9 +364,13 @@ def _use_titles_in_conditions(rules: Sequence[Values], other_titles: Sequence[st
         and counts[title] == 1
         and words_to_ids(title, "when", awards=True) == title
     }
+
+    def title_for(name: str, sort: str) -> str:
+        return title_by_id.get(name, name) if sort in RULE_SORTS else name
+
     for rule in rules:
         if "when" in rule:
-            rule["when"] = rename_values(rule["when"], lambda name: title_by_id.get(name, name))
+            rule["when"] = rename_in_condition(rule["when"], title_for)
 
 
 def _write_general(book: CovenantBook, body: Values, policy: Values) -> None:
