@@ -15,7 +15,7 @@ import covenant_rules as cr
 
 NO_LIMITS = ("E232", "E343")  # the scorer does not work out whether a figure or a line has an upper limit
 IMPOSSIBLE_POINTS = "E522"
-BEYOND_A_MEETING = ("E543", "E544")  # the laws of acts judge these refusals of agreed points
+BEYOND_A_MEETING = ("E543", "E544", "E583")  # the laws of acts judge these refusals of agreed points
 PERCENT_OR_FRACTION = "E530"
 YEARS = 8  # reports for each covenant, which takes longer to read than to score
 YEARS_WITH_A_MEETING = (5, 6, 7)

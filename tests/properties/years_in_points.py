@@ -80,7 +80,7 @@ def _mended(rows, errors):
     colliding = {
         (error.values["unit"].en, text.en)
         for error in errors
-        if error.code in ("E508", "E509", "E543")
+        if error.code in ("E508", "E509", "E543", "E583")
         for text in error.values.values()
         if text.en.startswith(("points:", "agreed:"))
     }

@@ -156,6 +156,144 @@ def marks(unit, *points):
     return [{"unit": unit, "period": each, "work": own} for each, own in zip(QUARTERS, points, strict=False) if own]
 
 
+UNTIL_JUNE, FROM_JULY = m.Dates(last=date(2026, 6, 30)), m.Dates(first=date(2026, 7, 1))
+PROMOTED = [m.Registration("lan", "Lan", post={"q1": "clerk", "q3": "leader"})]
+
+
+def halves(work=None, **terms):
+    """Tasks take the place of Work from July, in the one content `A`."""
+    criteria = [mark("conduct", 30), work or mark("work", 70, valid=UNTIL_JUNE), mark("tasks", 70, valid=FROM_JULY)]
+    return cr.covenant_of("Staff", criteria, **YEAR, **terms)
+
+
+def with_posts(treatment=None, **terms):
+    criteria = [mark("conduct", 30), mark("work", 70, not_applicable=treatment), mark("tasks", 70)]
+    return cr.covenant_of("Staff", criteria, posts={"clerk": ["work"], "leader": ["tasks"]}, **YEAR, **terms)
+
+
+def rows_of_halves(meeting, unit="lan", first_half=(("work", 64),)):
+    """Lan has 28 + 64 = 92 in each quarter, so the year prints 32 of 35 for Work."""
+    rows = [
+        {"unit": unit, "period": each, "conduct": 28, **(dict(first_half) if each < "q3" else {"tasks": 64})}
+        for each in QUARTERS
+    ]
+    return [*rows, {"unit": unit, "note": "Meeting", **meeting}] if meeting else rows
+
+
+def year_or_refusal(covenant, rows, **parts):
+    try:
+        return cr.score(cr.load(covenant, reports=rows, **parts))["lan"].total
+    except cr.CovenantError as error:
+        return ", ".join(sorted({problem.code for problem in error.diagnostics if problem.code.startswith("E")}))
+
+
+@pytest.mark.parametrize(
+    ("meeting", "expected"),
+    [
+        *(({"agreed:work": points}, "E583") for points in (1, 32, 34, 35)),
+        ({"agreed:work": 34, "agreed:work@q1": 64}, "E583"),
+        ({"points:work": 32}, "E522"),
+        ({"agreed:work": 68}, (96 + 96 + 92 + 92) / 4),
+        ({"agreed:work": 36}, (64 + 64 + 92 + 92) / 4),
+        ({"agreed:work": 64}, 92),
+        ({"agreed:work": 0}, (28 + 28 + 92 + 92) / 4),
+        ({"agreed:work@q1": 34, "agreed:work@q2": 34}, (62 + 62 + 92 + 92) / 4),
+        ({"agreed:A": 94}, 94),
+    ],
+)
+@pytest.mark.parametrize(("covenant", "parts"), [(halves(), {}), (with_posts(), {"registrations": PROMOTED})])
+def test_points_for_the_year_on_half_a_years_criterion_need_one_reading(covenant, parts, meeting, expected):
+    assert year_or_refusal(covenant, rows_of_halves(meeting), **parts) == expected
+
+
+@pytest.mark.parametrize(("agreed", "expected"), [(67, "E583"), (68, "E583"), (70, 130), (30, 110)])
+def test_the_year_prints_the_full_points_of_another_posts_criterion_too(agreed, expected):
+    """Work prints (64 + 64 + 70 + 70) / 4 = 67, beside 28 and 32 in the other two."""
+    rows = rows_of_halves({"agreed:work": agreed})
+
+    assert year_or_refusal(with_posts("full"), rows, registrations=PROMOTED) == expected
+
+
+@pytest.mark.parametrize(("agreed", "expected"), [(48, "E583"), (50, "E583"), (66, (90 + 3 * 94) / 4)])
+def test_a_quarter_with_points_for_the_content_takes_a_share_of_the_criterion(agreed, expected):
+    """Work prints 3 × 64 / 4 = 48 of 52.5."""
+    covenant = cr.covenant_of("Staff", [mark("conduct", 30), mark("work", 70)], **YEAR)
+    rows = [{"unit": "lan", "period": each, "conduct": 28, "work": 64} for each in QUARTERS]
+    meeting = {"unit": "lan", "agreed:A@q1": 90, "agreed:work": agreed, "note": "Meeting"}
+
+    assert year_or_refusal(covenant, [*rows, meeting]) == expected
+
+
+def test_later_points_for_a_quarters_content_leave_the_years_number_its_one_reading():
+    covenant = cr.covenant_of("Staff", [mark("conduct", 30), mark("work", 70)], corrects={"final": "self"}, **YEAR)
+    rows = [{"unit": "lan", "stage": "self", "period": each, "conduct": 28, "work": 64} for each in QUARTERS]
+    rows.append({"unit": "lan", "stage": "self", "agreed:work": 50, "note": "Meeting"})
+    rows.append({"unit": "lan", "stage": "final", "agreed:A@q1": 90, "note": "Appeal"})
+
+    assert year_or_refusal(covenant, rows) == (90 + 3 * 78) / 4
+
+
+def work_with_cases(effect):
+    cases = m.Line(**{effect: "core.per_case"}, with_={"each": 2}, at_most=10, from_={"count": "cases"})
+    work = m.Criterion("work", "Work", 70, lines=[m.Line(award="core.full"), cases], valid=UNTIL_JUNE)
+    return halves(work, measures={"cases": m.Measure("Cases", "count", low=0, high=50)}, when_missing="zero")
+
+
+@pytest.mark.parametrize(
+    ("effect", "figures", "meeting", "expected"),
+    [
+        ("bonus", {"cases": 2}, {"agreed:work": 37}, "E583"),  # 74 prints as 37 of 35
+        ("penalty", {}, {"agreed:work": 33}, "E583"),  # no case, and so no entry, gives 35 of 35
+        ("penalty", {"cases": 2}, {"agreed:work": 70}, 28 + 35 + 32),
+    ],
+)
+def test_the_printed_points_hold_bonus_and_penalty(effect, figures, meeting, expected):
+    assert year_or_refusal(work_with_cases(effect), rows_of_halves(meeting, first_half=figures)) == expected
+
+
+def test_the_printed_points_may_be_rounded_above_their_standard():
+    """Two thirds of 70 are printed as 46.67."""
+    until_august, from_september = m.Dates(last=date(2026, 8, 31)), m.Dates(first=date(2026, 9, 1))
+    criteria = [mark("work", 70, valid=until_august), mark("tasks", 70, valid=from_september)]
+    marks = {f"{'work' if month < 9 else 'tasks'}@t{month}": 70 for month in range(1, 13)}
+    rows = [{"unit": "lan", **marks, "agreed:work": 46.67, "note": "Meeting"}]
+
+    assert year_or_refusal(cr.covenant_of("Staff", criteria, periods=m.periods_of(2026)), rows) == "E583"
+
+
+@pytest.mark.parametrize("when_missing", ["pending", "zero"])
+@pytest.mark.parametrize("prefix", ["points", "agreed"])
+def test_points_that_replace_no_others_count_in_their_periods(prefix, when_missing):
+    rows = rows_of_halves({f"{prefix}:work": 30}, first_half={})
+
+    assert year_or_refusal(halves(when_missing=when_missing), rows) == 28 + 15 + 32
+
+
+def test_a_newcomers_points_are_out_of_the_whole_standard():
+    newcomer = [m.Registration("lan", "Lan", active=FROM_JULY)]
+    rows = rows_of_halves({"agreed:tasks": 34})[2:]
+
+    assert year_or_refusal(halves(), rows, registrations=newcomer) == 28 + 34
+
+
+def test_the_refusal_offers_the_contents_row_first_and_the_year_opens():
+    with pytest.raises(cr.CovenantError, match=r"(?s)`agreed:A`.*`agreed:work@q1`") as refused:
+        cr.load(halves(), reports=rows_of_halves({"agreed:work": 34}))
+
+    assert refused.value.bloc.reports[0].stated == {"work@q1": 34, "work@q2": 34}
+
+
+@pytest.mark.parametrize("count", [1, 600])
+def test_a_frame_refuses_points_with_two_readings(count):
+    rows = [row for number in range(count) for row in rows_of_halves({}, f"p{number}")]
+    meeting = {"unit": "p0", "agreed:work": 34, "note": "Meeting"}
+
+    scores = cr.score(halves(), pl.DataFrame([*rows, meeting], infer_schema_length=None))
+
+    assert [cell.found.code for cell in scores.bad] == ["E583"]
+    assert scores.table["total"].to_list() == [None] + [92] * (count - 1)
+
+
 def test_points_for_the_year_change_no_quarter_that_has_rules():
     rows = [*marks("lan", 42, 96, 96, 96), {"unit": "lan", "agreed:work": 83, "note": "Meeting"}]
     bloc = cr.load(plain(), reports=rows, awards=by_quarter())
