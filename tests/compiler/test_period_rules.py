@@ -3,6 +3,7 @@
 import pytest
 from tests.support.quarters import (
     LATE,
+    MONTHS,
     ONE_PLACE,
     QUARTERS,
     REPRIMANDED,
@@ -44,6 +45,11 @@ def errors(policy, by="month"):
     return [(problem.code, problem.span.path) for problem in problems if problem.code.startswith("E")]
 
 
+def ruled(*entries):
+    return [m.PeriodRules(ladder(), of=names) for names in entries]
+
+
+NO_FAILURE = m.InPeriods("failed", count=0)
 FIRST_CONDITION = "periods[0].classes[0].when[0]"
 REFUSED = [
     (awards(m.PeriodRules(ladder(), of=["t13"])), "E640", "periods[0].of[0]"),
@@ -79,6 +85,13 @@ REFUSED = [
         "E853",
         "classes[0].when[0]",
     ),
+    (counting(NO_FAILURE, *ruled(["t1..t4"], MONTHS[4:])), "E746", "periods[0].of[0]"),
+    (counting(NO_FAILURE, *ruled(MONTHS[:9], ["t10..t12"])), "E746", "periods[1].of[0]"),
+    (awards(*ruled(["t1..t4"]), asking(NO_FAILURE, of=["h1"])), "E746", "periods[0].of[0]"),
+    (counting(NO_FAILURE, *ruled(MONTHS, QUARTERS[:3])), "E747", "classes[0].when[0]"),
+    (counting(NO_FAILURE, *ruled(MONTHS, ["h1"])), "E747", "classes[0].when[0]"),
+    (counting(NO_FAILURE, *ruled(MONTHS, ["t1..t5"])), "E747", "classes[0].when[0]"),
+    (counting(NO_FAILURE, *ruled(QUARTERS, ["h2"])), "E747", "classes[0].when[0]"),
     (awards(m.PeriodRules(ladder(), vetoes=[LATE])), "E878", "periods[0].classes"),
     (awards(m.PeriodRules(ladder()[:1] + ladder()[2:])), "E874", "periods[0].classes[1].points"),
 ]
@@ -117,6 +130,40 @@ def test_what_has_one_reading_is_read():
     assert errors(awards(DISCIPLINE, **of_the_year, vetoed="failed", facts=violated("fraud"))) == []
     assert errors(awards(any_violation, facts=violated("none"))) == []
     assert errors(awards(classes=two_counts)) == []
+
+
+@pytest.mark.parametrize(
+    ("entries", "among", "expected"),
+    [
+        ([MONTHS, QUARTERS], (), "top"),
+        ([MONTHS, QUARTERS[:3]], MONTHS, "good"),
+        ([MONTHS[:6], QUARTERS[2:]], (), "good"),
+        ([MONTHS[:4], QUARTERS[1:]], (), "top"),
+        ([["t1..t5", "t6..t12"]], (), "top"),
+        ([["t1..t5"], ["t6..t12"]], ["t1..t5", "t6..t12"], "top"),
+        ([MONTHS, ["t1..t5"], ["t6..t12"]], (), "top"),
+    ],
+)
+def test_terms_that_can_be_counted_in_one_way_only_are_counted(entries, among, expected):
+    """June is failed. It costs the best class only where it is counted itself, since its quarter has 78.7 points."""
+    policy = counting(m.InPeriods("failed", count=0, among=among), *ruled(*entries))
+
+    assert classes(year(policy, by="month", lan=[98] * 5 + [40] + [98] * 6)) == {"lan": expected}
+
+
+def test_a_range_is_one_term_where_nothing_counts_terms():
+    bloc = year(awards(*ruled(["t1..t4"])), by="month", lan=[98, 98, 98, 70])
+
+    assert (classes(bloc, "t1..t4"), classes(bloc, "t4")) == ({"lan": "top"}, {})
+
+
+def test_classed_weeks_are_not_hidden_by_one_of_their_semesters():
+    weeks = [m.Period(f"w{number}", f"Week {number}") for number in range(1, 5)]
+    table = cr.covenant_of("Staff", [m.Criterion("work", "Work", 100, graded=1)], periods=weeks)
+
+    problems = cr.check(table, registrations=UNITS, awards=counting(NO_FAILURE, *ruled((), ["w1..w2"])))
+
+    assert [problem.code for problem in problems] == ["E747"]
 
 
 def test_a_warning_that_all_months_share_is_given_once():

@@ -4,6 +4,7 @@ Start at `conclude.py`, which decides each class and award in four steps:
 
 1. `facts.py` and `numbers.py` gather what conditions test, and `evaluate.py` finds who meets them.
 2. `pools.py` finds who competes with whom, and `quotas.py` counts the places of each pool.
+   `dated_groups.py` finds the group of a newcomer or a leaver.
 3. `selection.py` fills those places.
 4. `reasons.py` gives each unit or person a verdict with its reasons.
 

@@ -14,6 +14,7 @@ from typing import NamedTuple
 from attrs import frozen
 
 from covenant_rules._common.semantics import undone
+from covenant_rules._engine.awards.dated_groups import groups_of_last_period
 from covenant_rules._engine.awards.facts import MAYBE, YES, Facts
 from covenant_rules._engine.compiled.bloc import Links
 from covenant_rules._engine.formula.interval import Interval
@@ -84,6 +85,8 @@ def divide(facts: Facts, quota: Quota) -> Division:
     across_blocs = within == ALL or (quota.order is Order.VOTES and not within)
     is_by_group = within == "group"
     groups = groups_of(facts.policy, quota, facts.standings.bloc.links) if is_by_group else {}
+    for who, name in groups_of_last_period(facts.policy, facts.standings, facts.units, quota):
+        groups.setdefault(who, []).append(name)
 
     pool_of = {}
     overlaps = {}

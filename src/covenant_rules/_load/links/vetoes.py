@@ -60,21 +60,22 @@ def _gives_points(shape: Links, source: str) -> bool:
     )
 
 
-def barred_units(standings: Standings) -> dict[str, LinkedValue]:
+def barred_units(standings: Standings, *, take_part: bool) -> dict[str, LinkedValue]:
     """Return the units that are barred from all awards (YES) or may be (MAYBE), each with its reasons.
 
     There are three grounds: a veto that `awards.yaml` defines, a veto line of the covenant (the fact "struck"), and
     the fact "barred", for a unit that is withdrawn, disqualified, not classified, or barred in a linked bloc.
+    A unit that was merged away has done no wrong, so it is barred only where the units themselves *take_part*.
     """
     policy = standings.bloc.awards or empty_policy(standings.covenant)
-    facts = Facts.of(policy, standings)
+    facts = Facts.of(policy, standings, with_mergers=take_part)
     evaluator = Evaluator(facts)
     is_excluded = Marked("barred", (ALL,))
     # A truth has the units for which a condition surely holds, and those for which it possibly does.
     barred = evaluator.truth(AnyOf((VETOED, is_excluded)))  # `VETOED` is either kind of veto
     vetoes = {veto.title: evaluator.truth(Marked("veto", (veto.id,))) for veto in policy.vetoes}
     units = {}
-    for unit in sorted(barred.possible - facts.numbers.unassessed_units):
+    for unit in sorted(barred.possible - facts.numbers.idle_units):
         reasons = [title for title, truth in vetoes.items() if unit in truth.possible]
         reasons += [fact.says for fact in facts.stored_facts(unit, "struck")]
         reasons += [fact.says for fact in facts.stored_facts(unit, "barred") if fact.name == ALL]
