@@ -1,7 +1,9 @@
 """A request is admitted up to the limit and refused above it, however it names its units."""
 
+import gzip
 import json
 from datetime import date
+from pathlib import Path
 
 import covenant_rules as cr
 import pytest
@@ -17,6 +19,7 @@ UNITS = ("an", "binh", "chau")
 ROWS = [{"unit": unit, "c1": 50} for unit in UNITS]
 REGISTRATIONS = {"covenant": COVENANT["covenant"], "units": [{"unit": unit, "title": unit} for unit in UNITS]}
 PERIODS = [{"id": name, "title": name, "weight": 1} for name in ("q1", "q2")]
+RECORD_OF_370_PERIODS = Path(__file__).parents[3] / "tests/records/history/record-of-370-periods.json.gz"
 
 
 def assert_counts_as(scores, route, body):
@@ -96,3 +99,15 @@ def test_the_operator_sets_the_limit_of_requests(installation):
     program = Remote(server.start(SMALL).url)
 
     assert [program.get("/api/v1/results").status for _ in range(4)] == [401, 401, 401, 429]
+
+
+@pytest.mark.parametrize("route", ["score", "verify"])
+def test_a_year_of_too_many_periods_is_refused_also_as_a_record(route):
+    periods = [{"id": f"d{number}", "title": f"Day {number}", "weight": 1} for number in range(367)]
+    body = {"covenant_object": COVENANT | {"periods": periods}}
+    if route == "verify":
+        body = {"record": gzip.decompress(RECORD_OF_370_PERIODS.read_bytes()).decode()}
+
+    answer = Client().post(f"/api/v1/{route}", body, content_type="application/json")
+
+    assert (answer.status_code, [problem["code"] for problem in answer.json()]) == (422, ["E118"])
