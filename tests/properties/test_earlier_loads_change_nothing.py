@@ -12,6 +12,7 @@ from tests.properties.effort import examples
 from tests.support.years import year_of
 
 import covenant_rules as cr
+from covenant_rules import model as m
 from covenant_rules._common.semantics import undoing
 from covenant_rules._engine.scoring import compiled, period_builder, whole
 from covenant_rules._load import report_files as readers
@@ -122,6 +123,30 @@ def test_a_year_is_the_same_after_one_that_differs_in_one_thing(earlier, own, to
     assert after(partial(load, registry, "b", **earlier), year) == alone
     assert cr.score(year())["a"].total == total
     assert cr.score(load(registry, "b", **earlier))["b"].total is not None
+
+
+def bloc_with_slot(covenant, unit, use, figures):
+    registration = m.Registration(unit, unit, slots={"own": m.Filling(use=use, with_={"target": 80})})
+    reports = [{"unit": unit, "share": 50, **figures}]
+    return cr.check(covenant, registrations=[registration], reports=reports)
+
+
+@pytest.mark.parametrize("order", [("police", "courts"), ("courts", "police")])
+def test_two_blocs_of_one_text_each_get_the_checks_of_their_own_slots(order):
+    """Each reports 12 cases of 10, under the indicator that it chose."""
+    slot = m.Criterion("own", "Own", 40, registered=m.Slot("pending", with_=PROPORTION))
+    covenant = cr.covenant_of("Common", [m.Criterion("share", "Share", 60, rule="core.percentage"), slot])
+    indicators = {"police": "police.clearance", "courts": "courts.civil_settlement"}
+    RECENT_DEFINITIONS.clear()
+
+    for unit in order:
+        ready = m.Criterion("1", "Work", 1, use=indicators[unit], with_={"target": 80})
+        (pair,) = cr.load(cr.covenant_of("Alone", [ready])).covenant.parts
+        sound = bloc_with_slot(covenant, unit, indicators[unit], {pair.part: 8, pair.whole: 10})
+        faulty = bloc_with_slot(covenant, unit, indicators[unit], {pair.part: 12, pair.whole: 10})
+
+        assert [problem for problem in sound if problem.severity == "error"] == []
+        assert sorted(problem.code for problem in faulty if problem.severity == "error") == ["E270"]
 
 
 @pytest.mark.parametrize("difference", [{"divisor": 200}, {"words": "Other"}, {"rate": "Other"}])
