@@ -5,6 +5,7 @@ In every second bloc, each unit fills four slots with indicators and targets of 
 
 from __future__ import annotations
 
+from copy import deepcopy
 from random import Random
 
 import yaml
@@ -89,6 +90,37 @@ def draw_bloc(number: int) -> DrawnBloc:
         ],
     }
     return bloc
+
+
+def with_words(bloc: DrawnBloc) -> dict:
+    """Return the arguments of `load` with an office's words beside the rules that offices usually spell out."""
+    arguments = deepcopy(bloc.arguments)
+    words = {rule.id: _words(rule) for rule in bloc.rules}
+    for content in arguments["path"]["contents"]:
+        for criterion in content["criteria"]:
+            if wording := words[criterion["id"]]:
+                criterion["wording"] = wording
+    return arguments
+
+
+def _words(rule: Rule) -> str | None:
+    if rule.kind == "faults":
+        return f"Mỗi trường hợp vi phạm trừ {_with_comma(rule.each)} điểm."
+    if rule.kind == "done":
+        return f"Có thực hiện: {rule.points} điểm; không thực hiện: 0 điểm."
+    if rule.kind == "judged":
+        return "Hội đồng chấm theo hồ sơ."
+    if rule.kind == "bands":
+        target = _with_comma(rule.target)
+        return (
+            f"Từ {target}% trở lên: {rule.points} điểm; "
+            f"từ 60% đến dưới {target}%: {_with_comma(rule.points / 2)} điểm; dưới 60%: 0 điểm."
+        )
+    return None
+
+
+def _with_comma(number: float) -> str:
+    return f"{number:g}".replace(".", ",")
 
 
 def _draw_rule(dice: Random, position: int, *, is_slot: bool) -> Rule:
