@@ -11,15 +11,17 @@ from covenant_rules._compiler.documents.yaml_parser import MAX_UNIT_VALUES, pars
 from covenant_rules._compiler.policy.names import plain_with_ids
 from covenant_rules._engine.compiled.bloc import Bloc
 from covenant_rules._engine.model.values import python_values
+lazy from covenant_rules._load.next_table import with_last_table
 
 PARTS = ("covenant", "registrations", "awards")
 
 
-def definition(bloc: Bloc) -> dict[str, Any]:
+def definition(bloc: Bloc, *, last_table: bool = False) -> dict[str, Any]:
     """Return `covenant`, `registrations` and `awards` as new dicts that `load` takes; None for a part it lacks.
 
     Numbers and dates are text, as they were written; facts have ids in place of names.
     A year that draws on others has `links` too.
+    If the table changes during the year, *last_table* gives that of the last period alone, without its dates.
 
     >>> import covenant_rules as cr
     >>> parts = cr.definition(cr.load("specs/kien-giang/khoi-1/2017"))
@@ -39,7 +41,7 @@ def definition(bloc: Bloc) -> dict[str, Any]:
     if parts["covenant"] is not None:
         titles = {criterion.id: criterion.title for criterion in bloc.covenant.criteria}
         _add_titles(parts["covenant"]["contents"], titles)
-    return parts
+    return with_last_table(parts, bloc.covenant) if last_table else parts
 
 
 def _add_titles(nodes: list[dict[str, Any]], titles: Mapping[str, Text]) -> None:

@@ -54,7 +54,7 @@ def check_moved_numbers(
 ) -> Iterator[Diagnostic]:
     """Refuse the *moved* numbers in the values of a covenant, its registrations or its awards."""
     if moved:
-        for name, path in _references(values, ()):
+        for name, path in criterion_references(values, ()):
             yield from refuse_if_moved(name, moved, locate(path))
 
 
@@ -77,10 +77,10 @@ def check_moved_in_links(links: Links, places: Places, moved: MovedNumbers) -> I
                     yield from refuse_if_moved(number, moved, places.of((section, name, "of")))
 
 
-def _references(value: object, path: PathKey) -> Iterator[tuple[str, PathKey]]:
+def criterion_references(value: object, path: PathKey) -> Iterator[tuple[str, PathKey]]:
     """Yield each name of a criterion or line inside *value*, which stands at *path*, with its own path.
 
-    >>> list(_references({"criteria": [{"id": "1.2", "like": "1.1"}]}, ()))
+    >>> list(criterion_references({"criteria": [{"id": "1.2", "like": "1.1"}]}, ()))
     [('1.1', ('criteria', 0, 'like'))]
     """
     keys = tuple(key for key in path if isinstance(key, str))  # without positions in lists
@@ -89,10 +89,10 @@ def _references(value: object, path: PathKey) -> Iterator[tuple[str, PathKey]]:
             if keys in _NAMING_KEYS:  # a unit's targets and slots stand under the criteria's ids
                 yield str(key), (*path, key)
             else:
-                yield from _references(inner, (*path, key))
+                yield from criterion_references(inner, (*path, key))
     elif isinstance(value, list | tuple):
         for position, inner in enumerate(value):
-            yield from _references(inner, (*path, position))
+            yield from criterion_references(inner, (*path, position))
     elif keys[-2:] in _NAMING_PATHS or keys[-1:] == ("veto",):
         yield str(value), path
 

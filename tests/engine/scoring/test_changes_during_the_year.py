@@ -144,7 +144,7 @@ def test_next_year_goes_on_with_the_last_table(is_named):
 
     assert totals(new) == [90] * 5
     assert [content.points for content in new.covenant.contents] == [40, 60]
-    assert [each.id for each in new.covenant.criteria] == ["manner", *["work"] * is_named, "tasks"]
+    assert [each.id for each in new.covenant.criteria] == ["manner", "tasks"]
     assert cr.conclude(cr.score(new)).classes["lan"] == "passed"
 
 
