@@ -57,7 +57,7 @@ RIGHTS = [
         {"head"},
         {"head"},
     ),
-    ("edit_upload edit_open_rows edit_criterion edit_unit edit_texts edit_links", {"head"}, {"head"}),
+    ("edit_upload edit_open_rows add_criterion edit_criterion edit_unit edit_texts edit_links", {"head"}, {"head"}),
 ]
 ALLOWED = {name: {"get": get, "post": post} for names, get, post in RIGHTS for name in names.split()}
 

@@ -15,7 +15,7 @@ from django.utils.translation import gettext as _
 
 from covenant_rules_server.state.keys import Key, Prefix, in_period, split_period
 from covenant_rules_server.state.meanings import meanings, partners
-from covenant_rules_server.state.rules import Rules, open_rules
+from covenant_rules_server.state.rules import Rules, as_list, open_rules
 from covenant_rules_server.wording import label, spoken
 
 # Whether each kind of tie-breaker or condition names a criterion or a measure.
@@ -114,6 +114,80 @@ def strayed_references(old: Rules, new: Rules) -> Iterator[str]:
     for section, _position, stem in unchanged:
         if stem in before and stem in after and new_keys.get(stem) != stem:
             yield message.format(label(section), spoken(before[stem].label), spoken(after[stem].label))
+
+
+def with_earlier_versions(
+    covenant: dict[str, Any], awards: dict[str, Any], versions: Mapping[str, list[str]]
+) -> tuple[dict[str, Any], list[str]]:
+    """Return the covenant and the awards in which whatever names a criterion also names its earlier *versions*.
+
+    Each period is then judged by the version that it has. The second result lists the criteria that were named.
+    """
+    named = []
+
+    def extended(value: Any) -> Any:
+        """Return written rules in which each test of such a criterion has become a group of tests."""
+        match value:
+            case {"points": {"of": str(name)}} | {"percent": {"of": str(name)}} if name in versions:
+                named.append(name)
+                return {_group_for(value): [*_for_versions(value, versions[name]), value]}
+            case {"all": [*tests, last]} | {"any": [*tests, last]} if _is_group_of_versions(value, versions):
+                ((kind, group),) = extended(last).items()  # an earlier change has made this group, which only grows
+                return {kind: [*tests, *(test for test in group if test not in tests)]}
+            case dict():
+                return {key: extended(inner) for key, inner in value.items()}
+            case list():
+                return [extended(member) for member in value]
+        return value
+
+    ranking = covenant["ranking"]
+    for reference in list(_tie_breakers(ranking)):
+        name = reference.holder[reference.field]
+        if reference.prefix is Prefix.POINTS and name in versions:
+            named.append(name)
+            after = ranking["tie_breakers"].index(reference.holder) + 1
+            ranking["tie_breakers"][after:after] = [{reference.field: each} for each in reversed(versions[name])]
+    return {"covenant": covenant, "awards": extended(awards)}, list(dict.fromkeys(named))
+
+
+def _group_for(test: Mapping[str, Any]) -> str:
+    """Return how the tests of several versions combine.
+
+    “At least 80 %” must hold under `all` of them. Its opposite, “below 80 %”, then holds under `any`.
+    """
+    (asked,) = test.values()
+    return "any" if str(asked["is"]).lstrip().startswith(("<", "≤")) else "all"
+
+
+def _for_versions(test: Mapping[str, Any], names: list[str]) -> list[dict[str, Any]]:
+    """Return the same *test* for each of the criteria with these *names*."""
+    return [{kind: asked | {"of": name} for kind, asked in test.items()} for name in names]
+
+
+def _is_group_of_versions(group: Mapping[str, Any], versions: Mapping[str, list[str]]) -> bool:
+    """Say whether an `all` or `any` has one test for several criteria, the last of which has earlier *versions*."""
+    ((kind, tests),) = group.items()
+    match tests[-1]:
+        case {"points": {"of": str(name)}} | {"percent": {"of": str(name)}} if name in versions:
+            names = [reference.holder["of"] for reference in _conditions(tests)]
+            return kind == _group_for(tests[-1]) and tests == _for_versions(tests[-1], names)
+    return False
+
+
+def named_figures(rules: Rules) -> set[str]:
+    """Return the ids of the measures that conditions, tie-breakers and links name, and of the vetoes that are named."""
+    stems = (Key.parse(stem) for _section, _position, stem in _references_in(rules))
+    measures = {key.name for key in stems if key.prefix is Prefix.MEASURE}
+    return measures | set(_named_vetoes(rules.definition("awards")))
+
+
+def _named_vetoes(value: Any) -> Iterator[str]:
+    if isinstance(value, list):
+        for member in value:
+            yield from _named_vetoes(member)
+    elif isinstance(value, dict):
+        for kind, member in value.items():
+            yield from as_list(member) if kind == "veto" else _named_vetoes(member)
 
 
 def _references_in(rules: Rules) -> list[tuple[str, int, str]]:

@@ -25,7 +25,7 @@ from covenant_rules_server.state.target_values import left_behind, target_column
 class Renames:
     """New ids by old ones, of units and of keys without their period. What is given up gets a `RETIRED` id.
 
-    A key with a period, such as `2@t3`, is renamed in that period alone: a copy of its criterion takes it over.
+    A key with a period, such as `2@t3`, is renamed in that period alone: the successor of its criterion takes it over.
     The *confirmed* keys were in doubt, and stay as they are; they are not stored.
     """
 
@@ -72,10 +72,11 @@ class Doubt:
     moved_to: str  # its new id if it has only moved, so that nobody is asked
 
 
-def doubts(year: Year, old: Rules, new: Rules) -> list[Doubt]:
+def doubts(year: Year, old: Rules, new: Rules, taken_over: Container[str] = ()) -> list[Doubt]:
     """Return the units and rows in use that the *new* edition does not keep as they are, for the head to pair.
 
     An id that stays but gets another title counts too: when a table gains a row, 1.2 may become another criterion.
+    The figures whose keys are *taken_over* have their place already.
     """
     # Only what is in use matters: a unit with acts or an account, and a row with figures, files or stranded targets.
     figures = Figure.objects.filter(round__year=year)
@@ -84,7 +85,7 @@ def doubts(year: Year, old: Rules, new: Rules) -> list[Doubt]:
     personal_roles = Membership.objects.filter(year=year, member__key=None)  # not those of shared links
     used_units = _distinct("unit", figures, files, signatures, personal_roles)
 
-    stems_and_periods = [split_period(key) for key in _distinct("measure", figures, files)]
+    stems_and_periods = [split_period(key) for key in _distinct("measure", figures, files) if key not in taken_over]
     periods_with_new_days = moved_periods(old, new)
     redated_keys = {stem for stem, period in stems_and_periods if period in periods_with_new_days}
     new_keys = Renames().between(old, new)
