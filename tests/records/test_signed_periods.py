@@ -1,6 +1,8 @@
 """The record of a month or quarter, and the chain that keeps later decisions true to it."""
 
 import json
+from datetime import date
+from pathlib import Path
 
 import pytest
 from tests.support.quarters import ONE_PLACE, QUARTERS, awards, classes, covenant, ladder, rows, year
@@ -138,3 +140,111 @@ def test_a_quarters_record_is_no_earlier_year():
         cr.load(
             following, registrations=[m.Registration("lan", "lan")], awards=RULES, links=links, sources={"old": record}
         )
+
+
+MONTHS_OF_2026 = m.periods_of(2026)
+UNDATED = [m.Period(period.id, period.title) for period in MONTHS_OF_2026]
+# 0.26.0 wrote these. Each is the last record of a chain that has signed 40 points for January.
+CHAINS = Path(__file__).parent / "history" / "chains"
+
+
+def staff(periods, january, **terms):
+    table = cr.covenant_of("Staff", [m.Criterion("work", "Work", 100, graded=1)], periods=periods, **terms)
+    marks = [{"unit": "lan", "period": each.id, "work": january if each.id == "t1" else 85} for each in periods]
+    return cr.load(table, reports=marks, awards=awards())
+
+
+def changed_terms(bloc, last):
+    try:
+        cr.record(bloc, previous=last)
+    except cr.CovenantError as error:
+        return [problem.values["name"].en for problem in error.diagnostics]
+    return []
+
+
+def school_year(first):
+    return [*m.periods_of(first)[8:], *m.periods_of(first + 1)[:5]]
+
+
+def from_december(year):
+    return [m.periods_of(year - 1)[-1], *m.periods_of(year)[:-1]]
+
+
+@pytest.mark.parametrize(
+    ("before", "after", "is_bound"),
+    [
+        ((UNDATED, "2026"), (UNDATED, "2026-2"), True),
+        ((UNDATED, "QD-1204-2026"), (UNDATED, "QD-2210-2026"), True),
+        ((UNDATED, "QD-2045-2026"), (UNDATED, "QD-2046-2026"), True),
+        ((UNDATED, "2026"), (MONTHS_OF_2026, "2026"), True),
+        ((UNDATED, "2026"), (MONTHS_OF_2026, "1"), True),
+        ((UNDATED, "2026"), (from_december(2026), "2026"), True),
+        ((UNDATED, "2025-2026"), (school_year(2025), "2025-2026"), True),
+        ((MONTHS_OF_2026, "2026"), (UNDATED, "2026"), True),
+        ((MONTHS_OF_2026, "1"), (MONTHS_OF_2026[::-1], "2"), True),
+        ((MONTHS_OF_2026[:-1], "1"), (from_december(2026), "2"), True),
+        ((UNDATED, "2026"), (UNDATED, "2027"), False),
+        ((UNDATED, "QD-2045-2026"), (UNDATED, "QD-2045-2027"), False),
+        ((UNDATED, "2026"), (m.periods_of(2027), "2026"), False),
+        ((UNDATED, "2026"), (from_december(2027), "2027"), False),
+        ((UNDATED, "1"), (m.periods_of(2027), "1"), False),
+        ((UNDATED, "25-26"), (UNDATED, "26-27"), False),
+        ((UNDATED, "2025-2026"), (school_year(2026), "2026-2027"), False),
+        ((m.periods_of(2026)[:5], "2026"), (school_year(2026), "2026"), False),
+    ],
+)
+def test_a_signature_binds_every_edition_of_its_year_and_no_other_year(before, after, is_bound):
+    last = signed(staff(before[0], 40, edition=before[1]), "t1")
+
+    assert changed_terms(staff(after[0], 98, edition=after[1]), last) == (["t1"] if is_bound else [])
+
+
+def test_a_year_with_dates_binds_its_periods_once_they_have_dates_too():
+    days = m.Dates(date(2026, 1, 1), date(2026, 12, 31))
+    last = signed(staff(UNDATED, 40, year=days), "t1")
+
+    assert changed_terms(staff(MONTHS_OF_2026, 98, year=days), last) == ["t1"]
+
+
+def test_a_period_is_signed_again_under_an_amended_edition():
+    first = signed(staff(UNDATED, 40, edition="2026"), "t1")
+    amended = staff(UNDATED, 98, edition="2026-2")
+
+    second = signed(amended, "t1", last=first)
+
+    assert cr.verify(second, previous=first).standings["lan"].total == 98
+    assert changed_terms(amended, second) == []
+    assert changed_terms(staff(UNDATED, 40, edition="2026"), second) == ["t1"]
+
+
+@pytest.mark.parametrize("periods", [MONTHS_OF_2026[::-1], MONTHS_OF_2026], ids=["as it was", "put in order"])
+def test_a_chain_whose_months_were_listed_newest_first_goes_on(periods):
+    """It has signed `t1`, `t3..t1` and `t12..t7`, under the first day of December."""
+    last = (CHAINS / "newest-first.json").read_bytes()
+    corrected = staff(periods, 85)
+
+    assert cr.verify(last).standings["lan"].total == 85
+    assert changed_terms(staff(periods, 40), last) == []
+    assert changed_terms(corrected, last) == ["t1", "q1"]
+    for term in ("t1", "q1", None):
+        before, last = last, signed(corrected, term, last=last)
+        assert cr.verify(last, previous=before).standings["lan"].total == 85
+
+
+def test_a_chain_whose_months_were_listed_by_their_ids_goes_on():
+    """It has signed `t1`, and the second half-year as `t10..t9`."""
+    last = (CHAINS / "by-text.json").read_bytes()
+    by_text = sorted(MONTHS_OF_2026, key=lambda period: period.id)
+
+    assert cr.verify(last).standings["lan"].total == 85
+    assert changed_terms(staff(by_text, 40), last) == []
+    assert changed_terms(staff(by_text, 85), last) == ["t1"]
+
+
+@pytest.mark.parametrize("edition", ["2026-2", "2026-3"])
+def test_of_two_signatures_of_one_period_the_later_editions_counts(edition):
+    """January has 60 points under the edition 2026, and 40 under 2026-2."""
+    last = (CHAINS / "two-editions.json").read_bytes()
+
+    assert cr.verify(last).standings["lan"].total == 40
+    assert [changed_terms(staff(UNDATED, points, edition=edition), last) for points in (40, 60)] == [[], ["t1"]]
