@@ -68,11 +68,12 @@ def test_the_rows_are_in_words(tmp_path):
     assert "years running" not in cells
 
 
-def test_periods_may_be_typed_by_their_titles(tmp_path):
+@pytest.mark.parametrize("third", ["Quý III", "Quý 3", "Q3/2026"])
+def test_periods_may_be_typed_as_in_a_report(tmp_path, third):
     rules = m.PeriodRules(ladder(), vetoes=[REPRIMANDED], vetoed="failed")
     path = written(tmp_path, awards(rules, facts=m.Facts(violations=[m.Violation("lan", "reprimand", period="q2")])))
 
-    retype(path, rules=("mỗi kỳ", "Quý II; quý III"), fact=("lan@q2: reprimand", "Bà Lan @ Quý III: reprimand"))
+    retype(path, rules=("mỗi kỳ", f"Quý II; {third}"), fact=("lan@q2: reprimand", f"Bà Lan @ {third}: reprimand"))
 
     bloc = cr.load(path, reports=REPORTS)
     assert [classes(bloc, quarter).get("lan") for quarter in QUARTERS] == [None, "top", "failed", None]
@@ -85,6 +86,7 @@ def test_an_unknown_period_is_reported_at_its_cell(tmp_path):
     (error,) = (problem for problem in cr.check(path) if problem.code.startswith("E"))
 
     assert (error.code, error.span.line, error.span.column) == ("E640", 3, 2)
+    assert "“mỗi kỳ”" in error.help("vi")
 
 
 def test_the_commands_decide_explain_and_sign_a_quarter(tmp_path, capsys):

@@ -9,7 +9,8 @@ Start at `score.py`, which scores a bloc in these steps:
 4. `evaluation.py` works the formula out, and `cards.py` makes the scorecard of `scorecard.py`.
 5. `ranking.py` ranks and breaks ties, and `standing.py` holds the results.
 
-`periods.py` names the terms of a year, and `term_blocs.py` makes the bloc that scores one of them.
+`periods.py` names the terms of a year, and `period_names.py` reads their names as people write them.
+`term_blocs.py` makes the bloc that scores one term.
 `assessment.py` alone says which standard points apply to a unit after exemptions, by the formulas of `standards.py`.
 The package imports `compiled` and the layers below. Only a result that shows itself reaches up to `_explain/`.
 

@@ -12,8 +12,10 @@ from covenant_rules._frames.not_plain import NotPlainError
 from covenant_rules._frames.reading.names import LABEL_COLUMNS, Kind
 from covenant_rules._frames.reading.sources import ROW, SERIAL, SKIPPED, Source, as_text
 from covenant_rules._load.tabular.cells import MEASURE, SELF_SCORE
+from covenant_rules._load.tabular.found_table import Table
 from covenant_rules._load.tabular.grid import cell_text
 from covenant_rules._load.tabular.labels import PERIOD
+from covenant_rules._load.tabular.period_checks import dating_columns, has_doubtful_periods
 from covenant_rules._load.tabular.vocabulary import Vocabulary
 
 PERIOD_ID = "#period"
@@ -69,6 +71,13 @@ def rows_with_period_ids(source: Source, vocabulary: Vocabulary) -> pl.DataFrame
         if rows[MEASURE].str.starts_with(f"{SELF_SCORE}:").any():
             raise NotPlainError(cause="beside_period")
     return rows.with_columns(as_text(PERIOD).replace(ids)).rename({PERIOD: PERIOD_ID})
+
+
+def is_doubtfully_dated(table: Table, source: Source, vocabulary: Vocabulary) -> bool:
+    """Say whether the readers of a folder would refuse a period of *source*; *table* is a sample of it."""
+    columns = [source.header[column - 1] for column in dating_columns(table)]
+    cells = source.rows.lazy().select(columns).unique().collect().rows() if columns else []
+    return has_doubtful_periods(table, cells, vocabulary)
 
 
 def _holds_figures(name: str) -> bool:

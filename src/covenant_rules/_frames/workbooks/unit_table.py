@@ -21,6 +21,7 @@ from covenant_rules._load.tabular.cells import BLOC, NOTE, UNIT
 from covenant_rules._load.tabular.figures import figure_columns
 from covenant_rules._load.tabular.labels import EVIDENCE, ROW_NUMBER
 from covenant_rules._load.tabular.layout import Layout
+from covenant_rules._load.tabular.period_checks import has_doubtful_periods
 from covenant_rules._load.tabular.rows import tables_by_grid
 from covenant_rules._load.tabular.vocabulary import Vocabulary
 
@@ -161,6 +162,8 @@ def _only_table(sheet: LongSheet, request: Request) -> tuple[Layout, dict[int, C
     # A column without a parser is unknown, or converted. A measure `note` would be taken for the notes.
     are_plain = all(column.parser and column.key not in LABEL_COLUMNS for column in columns)
     if not (has_row_per_unit and columns and are_plain) or table.caption.stage:
+        raise NotPlainError
+    if table.layout.year_column or has_doubtful_periods(table, [], vocabulary):
         raise NotPlainError
     meanings = request.registry.known_columns.meanings
     return table.layout, {column.number: meanings[column.key] for column in columns}

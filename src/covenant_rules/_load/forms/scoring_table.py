@@ -40,6 +40,7 @@ from covenant_rules._load.tabular.captions import asks_for_person, read_caption
 from covenant_rules._load.tabular.cells import UNIT, Cell
 from covenant_rules._load.tabular.grid import Grid
 from covenant_rules._load.tabular.labels import PERSON, column_role
+from covenant_rules._load.tabular.period_checks import caption_refusals
 from covenant_rules._load.tabular.vocabulary import Vocabulary
 
 NO_UNIT = "E958"
@@ -259,6 +260,11 @@ def _read_copy(
     problems += _check_standard_as_scores(_first_table(copy), matching, vocabulary)
     problems += _check_changed_rows(matching)
     problems += _namesake_warnings(matching, covenant)
+    periods_used = [scorer.period or caption.period for scorer, _ in filled]
+    needs_caption = not all(scorer.period for scorer, _ in filled)
+    problems += caption_refusals(
+        caption.doubts, periods_used, location, vocabulary, needs_caption=needs_caption
+    )
     readers = []
     for (scorer, _), columns in filled.items():
         name = scorer.unit or caption.unit

@@ -51,6 +51,7 @@ from covenant_rules._load.tabular.labels import (
 )
 from covenant_rules._load.tabular.layout import Figures
 from covenant_rules._load.tabular.limits import MAX_CELLS, MAX_LINES, MAX_PLAIN_LINES
+from covenant_rules._load.tabular.period_checks import dating_columns, has_doubtful_periods
 from covenant_rules._load.tabular.row_facts import RowFacts, read_facts
 from covenant_rules._load.tabular.rows import file_cells
 from covenant_rules._load.tabular.tables import MAX_TITLE_ROWS, find_tables
@@ -139,6 +140,11 @@ class LongTable:
         if first_under_header == len(lines):
             return
         self._give_up_if_namesakes(columns, first_under_header)
+        dating = [
+            columns[column - 1][first_under_header:] for column in dating_columns(self._table)
+        ]
+        if has_doubtful_periods(self._table, set(zip(*dating, strict=True)), self._vocabulary):
+            raise IrregularError
         owner_columns = [columns[roles[role] - 1] for role in self._owner_roles]
         list_columns = [columns[column - 1] for column in self._bundler.list_columns]
         # A run is neighbouring rows of one owner and, if they are tasks, of one list and period.

@@ -38,6 +38,7 @@ from covenant_rules._load.tabular.labels import (
 from covenant_rules._load.tabular.layout import Figures, Layout, under_caption
 from covenant_rules._load.tabular.lost_letters import HEAD_ROWS, check_cells
 from covenant_rules._load.tabular.other_units import check_other_units
+from covenant_rules._load.tabular.period_checks import check_periods
 from covenant_rules._load.tabular.stray_money import MONEY_UNIT, check_stray_money
 from covenant_rules._load.tabular.tables import continued_tables, find_tables
 from covenant_rules._load.tabular.task_lists import task_cells
@@ -159,6 +160,7 @@ def _cells(
             if not table.is_continuation:  # else they were reported where the header stands
                 problems += errors
             continue
+        problems += check_periods(table, vocabulary)
         if grid.delimiter:  # a CSV file, in which cells may have shifted
             table.rows = list(sound_rows(table, vocabulary, problems))
         read = task_cells if TASK in table.layout.roles else figure_cells
@@ -276,7 +278,8 @@ def _skipped_columns(table: Table) -> Iterator[tuple[Text, Position]]:
     """Yield the columns with unknown labels, but not one such as `Người lập` (prepared by) that has no figure."""
     header = table.layout.header
     for column in table.layout.skipped:
-        if column == table.layout.code_column:  # it is read, to tell namesakes apart
+        # These are read, to tell namesakes apart and to check the periods.
+        if column in (table.layout.code_column, table.layout.year_column):
             continue
         label = _quoted(" ".join(header.labels[column]))
         values = (table.grid.value(row, column) for row in table.rows)

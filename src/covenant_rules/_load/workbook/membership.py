@@ -10,6 +10,7 @@ from collections.abc import Callable, Iterable, Mapping, Sequence
 from typing import Any
 
 from covenant_rules._common.language import id_of
+from covenant_rules._load.workbook.period_rows import period_id
 
 MEMBER_OF = "member_of"
 
@@ -22,16 +23,6 @@ def resolve_post(post: Any, covenant: Mapping[str, Any]) -> Any:
             for period, name in post.items()
         }
     return _spelt_as(post, covenant.get("posts") or ()) if isinstance(post, str) else post
-
-
-def period_id(name: str, covenant: Mapping[str, Any]) -> str:
-    """Return the id of the period whose title is *name*, in any language; else *name* itself."""
-    for period in covenant.get("periods") or ():
-        title = period.get("title") if isinstance(period, dict) else None
-        titles = title.values() if isinstance(title, dict) else [title]
-        if title and id_of(name) in (id_of(str(text)) for text in titles):
-            return str(period.get("id"))
-    return name
 
 
 def _spelt_as(name: str, known: Iterable[Any]) -> str:
