@@ -15,7 +15,9 @@ from tests.support import strategies
 from covenant_rules._analysis.gains import Gain, compute_gains
 from covenant_rules._analysis.goals import Goal, seek_goal
 from covenant_rules._analysis.reasons import find_loss_reasons
+from covenant_rules._engine.scoring.assessment import standards_of
 from covenant_rules._engine.scoring.cards import score_units
+from covenant_rules._engine.scoring.evidence import evidence_of
 from covenant_rules._engine.scoring.score import score
 
 pytestmark = pytest.mark.slow
@@ -161,11 +163,13 @@ def test_ways_reach_their_goal():
 @settings(many, max_examples=examples(200))
 @given(strategies.blocs(count=3))
 def test_costs_add_up(bloc):
-    """All costs of a unit are together the standard points of the sheet less its total before rounding."""
+    """All costs of a unit are together its standard points less its total before rounding."""
     cards = score_units(bloc, bloc.stages[0])
-    standard = sum(content.points for content in bloc.covenant.contents)
+    standards = {card.unit: standards_of(evidence_of(bloc, card.stage).of(card.unit)) for card in cards}
     for card in cards:
-        found = find_loss_reasons(cards, card.unit)
+        own = standards[card.unit]
+        standard = sum(own[content.id].points for content in bloc.covenant.contents)
+        found = find_loss_reasons(bloc, cards, card.unit)
         if card.unrounded.exact is None:
             assert found.all == ()
             continue
@@ -179,4 +183,5 @@ def test_costs_add_up(bloc):
             assert card.unit not in reason.best
             for unit in reason.best:
                 best = next(other for other in cards if other.unit == unit)
-                assert best.score(reason.node).points.exact == reason.points + reason.behind
+                scale = (own[reason.node].portion or 1) / (standards[unit][reason.node].portion or 1)
+                assert best.score(reason.node).points.exact * scale == reason.points + reason.behind

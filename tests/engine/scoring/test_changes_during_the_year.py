@@ -131,7 +131,7 @@ def test_the_covenant_to_sign_states_the_dates_and_the_points_of_each_table():
     words = "".join(docx.Document(io.BytesIO(paper)).element.body.xpath(".//w:t/text()"))
 
     assert "In force on 2026-03-31 or earlier" in words
-    assert "Quarter 1: 70; Quarter 2 – Quarter 4: 60" in words
+    assert "70 points from 2026-01-01 to 2026-03-31; 60 points from 2026-04-01 to 2026-12-31" in words
 
 
 @pytest.mark.parametrize("is_named", [False, True])

@@ -391,7 +391,7 @@ def test_a_goal_that_is_reached_needs_nothing(tmp_path):
 def test_reasons_name_the_costliest_criterion_first(tmp_path):
     """a earns 2 of 5 and 1 of 5, b 1.5 and 5: a lost 4 in 1.2 and 3 in 1.1, and is behind in 1.2 alone."""
     bloc = two_units(tmp_path, a=(4, 20), b=(3, 100))
-    found = find_loss_reasons([result.card for result in score(bloc)], "a")
+    found = find_loss_reasons(bloc, [result.card for result in score(bloc)], "a")
     assert [(r.node, r.lost) for r in found.against_standard] == [("1.2", 4), ("1.1", 3)]
     assert [(r.node, r.behind, r.best) for r in found.against_best] == [("1.2", 4, ("b",))]
 
@@ -399,7 +399,7 @@ def test_reasons_name_the_costliest_criterion_first(tmp_path):
 def test_stated_points_are_one_reason(tmp_path):
     """A content of which only the points are stated is a reason itself: 10 - 7.5 = 2.5."""
     bloc = load_bloc(tmp_path, TWO, UNITS, "a,final,points:1,7.5,\nb,final,points:1,8,\n")
-    found = find_loss_reasons([result.card for result in score(bloc)], "a")
+    found = find_loss_reasons(bloc, [result.card for result in score(bloc)], "a")
     (reason,) = found.against_standard
     assert (reason.node, reason.kind, reason.lost, reason.behind) == ("1", "content", F("2.5"), F("0.5"))
 
@@ -409,7 +409,7 @@ def test_what_a_cap_takes_is_a_reason_of_its_own(tmp_path):
     bonus = "bonus: core.stepped, with: {over: 92, first: 0, step: 1, each: 1}, from: {value: r}"
     sheet = one_criterion(BANDS, bonus, measures={"r": RATE}, content="{bonus: 0.5}")
     bloc = load_bloc(tmp_path, sheet, UNIT, "a,final,r,94,")
-    found = find_loss_reasons([result.card for result in score(bloc)], "a")
+    found = find_loss_reasons(bloc, [result.card for result in score(bloc)], "a")
     assert {r.node: r.lost for r in found.all} == {"1.1": -2, "1": F("1.5"), "": 0}
 
 

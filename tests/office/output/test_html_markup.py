@@ -7,7 +7,6 @@ from hashlib import sha256
 from html.parser import HTMLParser
 
 import pytest
-from attrs import evolve
 from tests.office.output.blocs import REPORTS, SHEET, SPECS, UNITS, write_hostile
 
 import covenant_rules as cr
@@ -208,8 +207,9 @@ def test_code_in_messages_is_set_as_code_and_stays_text():
 )
 def test_many_best_units_are_counted(best, told):
     """Advice names ten units that have the most points; of more it says how many they are."""
-    results = cr.score(cr.load(SPECS / "2017-illustration")).results
-    first, last = results[0].card, results[-1].card
-    cards = [last, *(evolve(first, unit=f"u{n}", title=Text.same(f"U{n}")) for n in range(best))]
-    _, behind = reasons_sections(find_loss_reasons(cards, last.unit), {card.unit: card for card in cards})
+    covenant = cr.covenant_of("Marks", [cr.Criterion("work", "Work", 10, graded=1)])
+    rows = [{"unit": "last", "work": 5}, *({"unit": f"U{n}", "work": 9} for n in range(best))]
+    bloc = cr.load(covenant, reports=rows)
+    cards = {result.unit: result.card for result in cr.score(bloc)}
+    _, behind = reasons_sections(find_loss_reasons(bloc, [*cards.values()], "last"), cards)
     assert told in behind.lines[0].en

@@ -5,6 +5,7 @@ other years gave). `switches.py` names a formula's variables, `targets.py` finds
 `setting_units.py` the unit of measure of a setting. `pairing.py` matches the criteria of two editions.
 `titles.py` and `printed_numbers.py` say how ids and numbers are printed. `unscored.py` knows figures for information,
 `posts.py` the standard points where they differ by post, `dated_criteria.py` the table of each period,
+`table_standards.py` the standard points that papers print if that changes,
 and `node_ids.py` the ids that a program may ask for.
 
 - A formula is a tree of `Node`s, in which `Apply(op, args)` is an operation and a `Symbol` is a variable.

@@ -60,10 +60,10 @@ def reduced_standards(ledger: Ledger) -> dict[str, Fraction]:
             for heading in criterion.headings:
                 heading_sums[heading.id] += reduced[criterion.id]
         reduced |= heading_sums
-    return {part: _printed(points, covenant.rounding) for part, points in reduced.items()}
+    return {part: printed_standard(points, covenant.rounding) for part, points in reduced.items()}
 
 
-def _printed(standard: Fraction, rounding: Rounding) -> Fraction:
+def printed_standard(standard: Fraction, rounding: Rounding) -> Fraction:
     """Return standard points as they are, or rounded like points if their decimals never end, as with 10/3."""
     if decimal_places(standard) is not None:
         return standard

@@ -14,7 +14,13 @@ from attrs import evolve, frozen
 
 from covenant_rules._common.language import Language, Text, decimal_places, say, word
 from covenant_rules._engine.compiled.covenant import Content, Covenant, Criterion
+from covenant_rules._engine.compiled.posts import lacking_parts
 from covenant_rules._engine.compiled.printed_numbers import format_points, printed_points
+from covenant_rules._engine.compiled.table_standards import (
+    changing_standards,
+    contents_in_force,
+    mean_standards,
+)
 from covenant_rules._engine.compiled.titles import content_number, printed_number, upper_first
 from covenant_rules._engine.compiled.unscored import is_for_information
 from covenant_rules._engine.formula.interval import Interval
@@ -23,6 +29,7 @@ from covenant_rules._engine.scoring.evidence import evidence_of
 from covenant_rules._engine.scoring.periods import terms_of
 from covenant_rules._engine.scoring.scorecard import Scorecard
 from covenant_rules._engine.scoring.standing import Result, Standings
+from covenant_rules._explain.account.applying_standards import printed_standard
 from covenant_rules._explain.account.sums import (
     ROUNDING,
     STEP_ORDER,
@@ -80,6 +87,7 @@ class PointsTable:
 
     series: tuple[Series, ...]
     least_decimals: int
+    standard_notes: tuple[Text, ...] = ()
 
     @cached_property
     def decimals(self) -> int:
@@ -116,7 +124,7 @@ class PointsTable:
         yield from self.sign_notes()
 
     def sign_notes(self) -> Iterator[Text]:
-        """Yield what the signs in the cells mean."""
+        """Yield what the signs in the cells mean, and what the standard points do if they change."""
         cells = [cell for series in self.series for cell in series.cells]
         if any(cell.points is None and not cell.applies for cell in cells):
             yield word("standings.exempt_means")
@@ -124,6 +132,7 @@ class PointsTable:
             yield word("standings.granted_means")
         if any(cell.points is not None and cell.points.exact is None for cell in cells):
             yield word("sentences.ranges")
+        yield from self.standard_notes
 
 
 def sort_best_first(standings: Standings) -> Standings:
@@ -162,17 +171,44 @@ def ranking_table(standings: Standings) -> PointsTable:
     cards = [result.card for result in standings]
     series = [
         _node_series(
-            RowKind.CONTENT,
+            covenant,
             content,
             word("papers.content").filled(content_number(covenant, content.id)),
             [_cell(card, content.id) for card in cards],
         )
-        for content in covenant.contents
+        for content in contents_in_force(covenant)
         if not is_for_information(content)
     ]
+    notes = tuple(_standard_notes(standings, [each.id for each in series]))
     series += _step_series(covenant, [_steps(standings, card, content=None) for card in cards])
     series += _total_series(covenant, cards)
-    return PointsTable(tuple(series), covenant.rounding.decimals)
+    return PointsTable(tuple(series), covenant.rounding.decimals, notes)
+
+
+def common_standard(covenant: Covenant, part: str) -> Fraction:
+    """Return the standard points to print for all units beside a content, heading or criterion."""
+    standard = mean_standards(covenant)[part]
+    is_a_mean = part in changing_standards(covenant)
+    return printed_standard(standard, covenant.rounding) if is_a_mean else standard
+
+
+def _standard_notes(standings: Standings, parts: Sequence[str]) -> Iterator[Text]:
+    """Yield that some standard points of these *parts* are means, and that some units have others."""
+    covenant = standings.covenant
+    is_changing = not changing_standards(covenant).isdisjoint(parts)
+    if is_changing:
+        yield word("overview.mean_standards")
+    if not (is_changing or covenant.posts):
+        return
+    scored_count = sum(bool(period.weight) for period in covenant.periods)
+    for result in standings:
+        evidence = evidence_of(standings.bloc, standings.stage).of(result.unit)
+        counted = evidence.participation.counted_periods
+        posts = {evidence.registration.posts.get(period, "") for period in counted}
+        lacking_by_post = {lacking_parts(covenant, [post]).intersection(parts) for post in posts}
+        if len(lacking_by_post) > 1 or (is_changing and 0 < len(counted) < scored_count):
+            yield word("overview.own_standards")
+            return
 
 
 def _total_series(covenant: Covenant, cards: Sequence[Scorecard]) -> Iterator[Series]:
@@ -210,7 +246,11 @@ def periods_table(standings: Standings) -> PointsTable:
 
 
 def content_table(standings: Standings, content: Content) -> PointsTable:
-    """Return the table of one content: its criteria under their subtotals, the steps to its points, and its points."""
+    """Return the table of one content: its criteria under their subtotals, the steps to its points, and its points.
+
+    *content* is one of the `contents_in_force`.
+    """
+    covenant = standings.covenant
     cards = [result.card for result in standings]
     breakdowns = [_breakdown(standings, card, content) for card in cards]
     # None stands for a unit without points for single criteria, whose cells stay empty.
@@ -223,18 +263,21 @@ def content_table(standings: Standings, content: Content) -> PointsTable:
                 for card in itemised
             )
             head = word("standings.subtotal").filled(heading.id)
+            standard = common_standard(covenant, heading.id)
             series.append(
-                Series(RowKind.SUBTOTAL, heading.id, head, heading.title, subtotals, heading.points)
+                Series(RowKind.SUBTOTAL, heading.id, head, heading.title, subtotals, standard)
             )
         cells = [_cell(card, criterion.id) if card else Cell() for card in itemised]
         # A column is headed by the criterion's number, or by its title if its id is not printed.
         head = Text.same(criterion.id) if printed_number(criterion.id) else criterion.title
-        series.append(_node_series(RowKind.CRITERION, criterion, head, cells))
+        series.append(_node_series(covenant, criterion, head, cells))
+    notes = tuple(_standard_notes(standings, [each.id for each in series]))
     series += _step_series(content, [steps for _, steps in breakdowns])
     totals = tuple(_cell(card, content.id) for card in cards)
     title = word("papers.sum")
-    series.append(Series(RowKind.TOTAL, content.id, title, title, totals, content.points))
-    return PointsTable(tuple(series), standings.covenant.rounding.decimals)
+    standard = common_standard(covenant, content.id)
+    series.append(Series(RowKind.TOTAL, content.id, title, title, totals, standard))
+    return PointsTable(tuple(series), covenant.rounding.decimals, notes)
 
 
 def _breakdown(
@@ -264,9 +307,10 @@ def _breakdown(
 
 
 def _node_series(
-    kind: RowKind, node: Content | Criterion, head: Text, cells: Sequence[Cell]
+    covenant: Covenant, node: Content | Criterion, head: Text, cells: Sequence[Cell]
 ) -> Series:
-    return Series(kind, node.id, head, node.title, tuple(cells), node.points)
+    kind = RowKind.CONTENT if isinstance(node, Content) else RowKind.CRITERION
+    return Series(kind, node.id, head, node.title, tuple(cells), common_standard(covenant, node.id))
 
 
 def _cell(card: Scorecard, node: str) -> Cell:

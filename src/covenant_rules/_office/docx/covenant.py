@@ -4,13 +4,17 @@ from __future__ import annotations
 
 import re
 from collections.abc import Container, Iterator
+from fractions import Fraction
+from itertools import groupby
 
 from covenant_rules._common.language import key_for_count, say
-from covenant_rules._engine.compiled.covenant import Content
+from covenant_rules._engine.compiled.covenant import Content, Heading
 from covenant_rules._engine.compiled.posts import sum_of_contents
 from covenant_rules._engine.compiled.printed_numbers import format_number, format_points
+from covenant_rules._engine.compiled.table_standards import changing_standards, standards_in
 from covenant_rules._engine.compiled.titles import content_number, printed_number, upper_first
-from covenant_rules._engine.model.terms import Stage, rounds_total
+from covenant_rules._engine.model.terms import Dates, Stage, rounds_total
+from covenant_rules._explain.rules.methods import span_text
 from covenant_rules._office.docx.scoring_texts import scoring_texts, terms_text
 from covenant_rules._office.docx.tables import Row, number_width, table
 from covenant_rules._office.docx.target_tables import has_common_rule, target_tables
@@ -70,12 +74,31 @@ def _content_rows(year: Year) -> list[Row]:
 
 
 def _content_cells(year: Year, content: Content) -> list[str]:
+    points, dates = _points_by_table(year, content)
     return [
         content_number(year.standings.covenant, content.id),
         content.title.in_(year.language),
-        format_points(content.points, year.language),
-        terms_text(year, content),
+        points,
+        ". ".join(filter(None, [dates, terms_text(year, content)])),
     ]
+
+
+def _points_by_table(year: Year, part: Content | Heading) -> tuple[str, str]:
+    """Return the standard points of *part*, and a note with their dates if they change, as "30 → 40" do."""
+    covenant = year.standings.covenant
+    if part.id not in changing_standards(covenant):
+        return format_points(part.points, year.language), ""
+    numbers = []
+    dated_numbers = []
+    for points, neighbours in groupby(
+        covenant.periods, lambda period: standards_in(covenant, period.id).get(part.id, Fraction(0))
+    ):
+        periods = list(neighbours)
+        days = span_text(Dates(periods[0].valid.first, periods[-1].valid.last), year.language)
+        number = format_points(points, year.language)
+        numbers.append(number)
+        dated_numbers.append(say("terms.points_of_table", year.language, number, days))
+    return " → ".join(numbers), "; ".join(dated_numbers)
 
 
 def _criterion_rows(year: Year, common: Container[str]) -> Iterator[Row]:
@@ -90,8 +113,7 @@ def _criterion_rows(year: Year, common: Container[str]) -> Iterator[Row]:
                     [
                         printed_number(heading.id),
                         heading.title.in_(language),
-                        format_points(heading.points, language),
-                        "",
+                        *_points_by_table(year, heading),
                     ],
                     heading=True,
                 )

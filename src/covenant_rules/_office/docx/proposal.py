@@ -12,10 +12,14 @@ from attrs import evolve
 
 from covenant_rules._common.language import say
 from covenant_rules._engine.compiled.printed_numbers import format_points, printed_points
+from covenant_rules._engine.compiled.table_standards import contents_in_force
 from covenant_rules._engine.compiled.titles import bare_title
 from covenant_rules._engine.compiled.unscored import scored_among
 from covenant_rules._engine.model.policy import AwardRule
+from covenant_rules._engine.scoring.assessment import standards_of
+from covenant_rules._engine.scoring.evidence import evidence_of
 from covenant_rules._engine.scoring.standing import Standings
+from covenant_rules._explain.account.applying_standards import printed_standard
 from covenant_rules._explain.account.phrases import lower_first
 from covenant_rules._explain.account.sums import applies_to_unit, total_adjustment
 from covenant_rules._explain.results.standings import total_text
@@ -133,16 +137,18 @@ def _scored_in(year: Year, unit: str) -> list[Standings]:
 def _content_points(year: Year, unit: str) -> Iterator[str]:
     """Yield "TITLE: 28/30 points" for each of several contents, and what caps or rounding add to their sum."""
     card = year.standings[unit].card
-    contents = scored_among(card.filled.contents)
+    contents = scored_among(contents_in_force(card.filled))
     if len(contents) == 1:  # its points would only repeat the total
         return
+    standards = standards_of(evidence_of(year.standings.bloc, card.stage).of(unit))
     for content in contents:
         awaits_year_end = year.is_review and card.contents[content.id].points.exact is None
         if applies_to_unit(card, content.id) and not awaits_year_end:
             earned = printed_points(card.contents[content.id].points, card.filled.rounding)
             points = format_points(earned, year.language)
-            if content.points:  # a content of only bonuses or penalties has no standard
-                points += f"/{format_points(content.points, year.language)}"
+            standard = printed_standard(standards[content.id].points, card.filled.rounding)
+            if standard:  # a content of only bonuses or penalties has none
+                points += f"/{format_points(standard, year.language)}"
             yield year.say("content_points", bare_title(content.title.in_(year.language)), points)
     change = total_adjustment(card)
     if change:

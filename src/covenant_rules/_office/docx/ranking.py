@@ -10,6 +10,7 @@ lazy from markupsafe import Markup
 
 from covenant_rules._common.language import Language, say
 from covenant_rules._engine.compiled.printed_numbers import format_points
+from covenant_rules._engine.compiled.table_standards import contents_in_force
 from covenant_rules._engine.compiled.titles import content_number
 from covenant_rules._engine.scoring.standing import Standings
 from covenant_rules._explain.account.sums import ROUNDING, RowKind
@@ -88,7 +89,7 @@ def _rescaled_contents(year: Year) -> Iterator[str]:
     standings = year.standings
     if len(standings) > MAX_NOTED:  # too many units for a note on each
         return
-    for content in standings.covenant.contents:
+    for content in contents_in_force(standings.covenant):
         number = content_number(standings.covenant, content.id)
         for series in content_table(standings, content).series:
             for result, cell in zip(standings, series.cells, strict=True):

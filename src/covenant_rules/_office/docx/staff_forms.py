@@ -23,6 +23,7 @@ from covenant_rules._engine.compiled.printed_numbers import (
     format_points,
     printed_points,
 )
+from covenant_rules._engine.compiled.table_standards import contents_in_force
 from covenant_rules._engine.formula.interval import Interval
 from covenant_rules._engine.scoring.cards import scorecard_of
 from covenant_rules._engine.scoring.evidence import evidence_of
@@ -189,7 +190,7 @@ def _common_criteria_table(year: Year, standings: Standings, *, is_blank: bool) 
     language = year.language
     rows = [Row(["(1)", "(2)", "(3)", "(4)"], centred=True)]  # the form numbers its columns
     number = 0
-    for series in content_table(standings, standings.covenant.contents[0]).series:
+    for series in content_table(standings, contents_in_force(standings.covenant)[0]).series:
         is_criterion = series.kind == RowKind.CRITERION
         if is_criterion:
             number += 1

@@ -12,6 +12,7 @@ from attrs import frozen
 
 from covenant_rules._common.language import Text, word
 from covenant_rules._engine.compiled.covenant import Content
+from covenant_rules._engine.compiled.table_standards import contents_in_force
 from covenant_rules._engine.compiled.titles import numbered_title
 from covenant_rules._engine.scoring.standing import Standings
 from covenant_rules._office.narrative.half_year import quoted_titles, unreported
@@ -42,7 +43,7 @@ def bloc_progress(name: str, standings: Standings) -> BlocProgress:
     previous = linked_year_before(standings)
     vietnamese = Overview(standings, "vi", previous)
     english = Overview(standings, "en", previous)
-    contents = standings.covenant.contents
+    contents = contents_in_force(standings.covenant)
     notes = []
     if silent := unreported(standings):
         notes.append(word("overview.unreported").filled(Text.joined("; ", silent)))

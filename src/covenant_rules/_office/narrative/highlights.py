@@ -75,6 +75,8 @@ class Highlights:
         if leader_count > min(MAX_LEADERS, len(scored) // 2):
             return ""  # a result that so many share singles out nobody
         leaders, others = scored[:leader_count], scored[leader_count:]
+        if len({card.score(criterion.id).points for card in leaders}) > 1:
+            return ""  # they have different standards, so no one number tells their lead
         if self.overview.is_under_ceiling_so_far(self.overview.outcomes(leaders[0], criterion)):
             return ""  # the rest of the year may still break the limit
         language = self.overview.language
@@ -169,7 +171,8 @@ class Highlights:
 
     def _merit(self, card: Scorecard, criterion: Criterion) -> tuple[Fraction, bool, Fraction]:
         """Return a key that is higher for the better unit: its points, whether it has a result, and that result."""
-        points = card.score(criterion.id).points.low or Fraction(0)
+        # A newcomer's 39 of 40 are less than the 20 of 20 of somebody who had the criterion for half a year.
+        points = self.overview.comparable_points(card, criterion).low or Fraction(0)
         goal = self._goal(card, criterion)
         # The indicators in a slot differ, so only their points can be compared.
         if goal is None or goal.result is None or criterion.slot is not None:

@@ -36,6 +36,7 @@ from covenant_rules._engine.compiled.printed_numbers import (
     format_points,
     printed_points,
 )
+from covenant_rules._engine.compiled.table_standards import contents_in_force
 from covenant_rules._engine.compiled.titles import (
     content_number,
     item_title,
@@ -88,8 +89,9 @@ class ReviewWording:
         """
         covenant = self._covenant(unit)
         rows = {(row.kind, row.node): row for row in unit.rows}
-        contents = [rows[CONTENT, content.id] for content in covenant.contents]
-        for content, content_row in zip(covenant.contents, contents, strict=True):
+        in_force = contents_in_force(covenant)
+        contents = [rows[CONTENT, content.id] for content in in_force]
+        for content, content_row in zip(in_force, contents, strict=True):
             yield 0, evolve(content_row, node=content_number(covenant, content.id))
             criteria = [rows[CRITERION, criterion.id] for criterion in content.criteria]
             for criterion, row in zip(content.criteria, criteria, strict=True):

@@ -20,6 +20,7 @@ from rich.text import Text as Line
 
 from covenant_rules._common.language import Language, Text, number_text, say
 from covenant_rules._common.stages import stage_name
+from covenant_rules._engine.compiled.table_standards import contents_in_force
 from covenant_rules._engine.compiled.titles import content_number
 from covenant_rules._engine.compiled.unscored import scored_among
 from covenant_rules._explain.account.mid_year import mid_year_notice
@@ -28,6 +29,7 @@ from covenant_rules._explain.results.standings import standings_notes
 from covenant_rules._explain.results.tables import (
     PointsTable,
     Series,
+    common_standard,
     periods_table,
     ranking_table,
     standings_by_bloc,
@@ -92,8 +94,8 @@ class StandingsTable:
                 yield Line(say("standings.illustrative", language))
             return
         # The columns are headed by numbers only, so the titles of the contents follow.
-        for content in scored_among(covenant.contents):
-            standard = number_text(content.points, language)
+        for content in scored_among(contents_in_force(covenant)):
+            standard = number_text(common_standard(covenant, content.id), language)
             yield Line(f"{self._content(content.id)}: {content.title.in_(language)} ({standard})")
         for note in (*dict.fromkeys(legend), *standings_notes(self.standings, with_advice=True)):
             line = Line(note.in_(language))
