@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import json
 from pathlib import Path
 from shutil import copytree
 
@@ -52,3 +53,60 @@ def test_diff_tells_it(tmp_path: Path, capsys: pytest.CaptureFixture[str]) -> No
     assert "Đơn vị A: xếp loại Hoàn thành xuất sắc nhiệm vụ → Hoàn thành tốt nhiệm vụ" in capsys.readouterr().out
     assert run(["diff", str(old), str(new), "--lang", "en"]) == 0
     assert "loses “Voted excellent”" in capsys.readouterr().out
+
+
+QUARTERLY = """
+covenant: staff
+edition: "2026"
+title: Staff
+when_missing: pending
+rounding: {decimals: 0, mode: half_up, at: total}
+ranking: {method: competition, precision: rounded, ties: shared}
+periods: [{id: q1, title: Spring}, {id: q2, title: Summer}]
+contents:
+  - {id: "1", title: Results, points: 100, criteria: [{id: work, title: Work, points: 100, graded: 1}]}
+"""
+CLASSES_OF_QUARTERS = """
+covenant: staff
+compare: rounded
+periods:
+  - classes: [{id: a, title: A, points: ">= 90"}, {id: b, title: B, points: "< 90"}]
+"""
+
+
+@pytest.fixture
+def diff(tmp_path, capsys):
+    """Return what `diff` prints for other awards. Lan has 92 in spring and 96 in summer."""
+
+    def printed(new_awards, *options):
+        for name, awards in (("old", CLASSES_OF_QUARTERS), ("new", new_awards)):
+            (tmp_path / name).mkdir(exist_ok=True)
+            (tmp_path / name / "covenant.yaml").write_text(QUARTERLY)
+            (tmp_path / name / "awards.yaml").write_text(awards)
+            (tmp_path / name / "reports.csv").write_text("unit,period,work\nLan,q1,92\nLan,q2,96\n")
+        assert run(["diff", str(tmp_path / "old"), str(tmp_path / "new"), "--lang", "en", *options]) == 0
+        return capsys.readouterr().out
+
+    return printed
+
+
+def test_diff_tells_of_a_quarters_class(diff):
+    stricter = CLASSES_OF_QUARTERS.replace("90", "95")
+
+    text = diff(stricter)
+    assert "Lan, Spring: class A → B" in text
+    assert "Summer" not in text
+    assert "the same" not in text
+    periods = json.loads(diff(stricter, "--format", "json"))["periods"]
+    assert {name: list(units) for name, units in periods.items()} == {"q1": ["Lan"]}
+
+
+def test_other_rules_are_not_the_same_even_if_no_class_changes(diff):
+    text = diff(CLASSES_OF_QUARTERS.replace("90", "91"))
+
+    assert "The rules or facts for classes and awards differ." in text
+    assert "the same" not in text
+
+
+def test_a_comment_is_no_difference(diff):
+    assert "The two editions are the same." in diff(f"# As agreed in January.\n{CLASSES_OF_QUARTERS}")
