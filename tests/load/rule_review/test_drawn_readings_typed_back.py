@@ -90,9 +90,27 @@ def test_a_reading_gives_its_rule_in_any_other_criterion(wanted, other, language
     for name, answer in same_figures.items():  # a new level is named as it was shown
         names = {quotable_title(level): level for level in measures[name].get("names", ())}
         same_figures[name] = names.get(quotable_title(answer), answer)
+        # A question that the other criterion asked already keeps its measure, and so its limit and its decimals.
         assume(isinstance(answer, str) or answer <= float(measures[name]["high"]))
+        assume(isinstance(answer, str) or measures[name]["unit"] not in ("count", "day") or answer == int(answer))
 
     assert outcome(cr.load(retyped, registry=CORE), same_figures) == outcome(expected, figures)
+
+
+def test_a_share_of_the_points_does_not_keep_a_question_that_may_pass_100_per_cent():
+    def asking(line, high):
+        criterion = cr.Criterion("1", "Rate", 20, lines=[line])
+        measures = {"rate": cr.Measure("Rate", "percent", low=0, high=high, decimals=2)}
+        return cr.definition(cr.load(cr.covenant_of("Trial", [criterion], measures=measures)))["covenant"]
+
+    wanted = asking(cr.Line(award="core.percentage", from_={"value": "rate"}), 100)
+    other = asking(
+        cr.Line(award="core.banded", with_={"table": {">= 80": 20, "< 80": 0}}, from_={"value": "rate"}), 200
+    )
+
+    bloc = cr.load(cr.apply_wording(other, "1", reading(wanted, "en")))
+
+    assert cr.evaluate(bloc, dict.fromkeys(bloc.covenant.measures, 75)).points == 15
 
 
 @settings(max_examples=20, deadline=None)

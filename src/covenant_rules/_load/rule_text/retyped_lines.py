@@ -56,6 +56,7 @@ class Question:
         reach: a value that must be possible.
         names: those of its levels.
         title: its own title, where the sentence asks more than one question.
+        ceiling: the highest value that its rule takes, if it has one.
     """
 
     unit: str
@@ -63,6 +64,7 @@ class Question:
     names: tuple[str, ...] = ()
     decimals: int = DECIMALS
     title: str = ""
+    ceiling: int | None = None
 
     @property
     def kind(self) -> str:
@@ -72,7 +74,7 @@ class Question:
     def fits(self, measure: Body) -> bool:
         """Say whether an existing measure can answer this question, so that it is kept with its reported figures.
 
-        It must have the same levels, or else a suitable unit and an upper limit that is high enough.
+        It must have the same levels, or else a suitable unit and an upper limit that fits the rule.
         """
         unit = measure.get("unit")
         if self.unit == "level":
@@ -83,6 +85,8 @@ class Question:
         try:
             high = number_of(measure.get("high", self.reach))
         except NoSentenceError:  # its limit is no plain number
+            return False
+        if self.ceiling is not None and high > self.ceiling:
             return False
         # The upper limit of entered points is their maximum, so it must be the same.
         return self.reach == high if self.unit == "points" else self.reach <= high
@@ -280,6 +284,8 @@ class _LineReader:
             "with": settings or None,
             "from": [form.evidence],
         }
+        if form.rule == "core.percentage":
+            return line, Question(form.unit, ceiling=FULL_PERCENT)
         if form.unit:  # the rule fixes what is asked, such as a count or a level
             return line, Question(form.unit, names=tuple(settings.get("levels", ())))
         # Any other question must accept the highest figure that the sentence names, with all its decimals.

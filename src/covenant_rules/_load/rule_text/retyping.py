@@ -342,7 +342,8 @@ class _Retyper:
                 return name
             if kind == "figure" and name in self.writer.measures:
                 # A new measure reaches only as far as its first sentence needed, so it may be widened.
-                wider = {**self.writer.measures[name], "high": question.new_quantity()["high"]}
+                measure = self.writer.measures[name]
+                wider = {**measure, "high": max(measure["high"], question.new_quantity()["high"])}
                 if question.fits(wider):
                     self.writer.measures[name] = wider
                     return name
