@@ -13,6 +13,7 @@ EXCUSED = {
         "these lie inside a line or a figure, where the same code draws them and the covenant's count covers them",
     ),
     "filling.from: low": "a rate below its `low` is drawn too seldom here; it counts under `criterion.from`",
+    "registrations.units: ranked_in_periods": "these draws compare whole years; test_attendance.py has the periods",
     "registrations.units: profile": "the manual does not list what a sector's profile fills in",
 }
 

@@ -98,6 +98,7 @@ _IGNORED_FIELDS = {
     "source",
     "unranked_because",
     "ranked_before",
+    "ranked_in_periods",
     "wording",
     "documents",
     "ready",

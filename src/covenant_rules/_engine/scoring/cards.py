@@ -21,6 +21,7 @@ from covenant_rules._engine.formula.open_ranges import point_interval
 from covenant_rules._engine.scoring._shortcuts import quick_totals
 from covenant_rules._engine.scoring._shortcuts.generated_code import code_up_to
 from covenant_rules._engine.scoring._shortcuts.plain_units import plain_units
+from covenant_rules._engine.scoring.attendance import is_on_leave
 from covenant_rules._engine.scoring.compiled import Totals, compile_covenant
 from covenant_rules._engine.scoring.evidence import UnitEvidence, evidence_of
 from covenant_rules._engine.scoring.gaps import (
@@ -110,6 +111,7 @@ def _card(evidence: UnitEvidence) -> Scorecard:
         vetoes=vetoes,
         open_vetoes=open_vetoes + _slots_with_open_veto(evidence),
         _required_gaps=gaps,
+        _is_on_leave=status is Status.NOT_CLASSIFIED and is_on_leave(evidence.participation),
     )
 
 
@@ -152,6 +154,7 @@ def _plain_card_maker(bloc: Bloc, stage: str) -> Callable[[str], Scorecard | Non
             vetoes=vetoes,
             open_vetoes=open_vetoes,
             _required_gaps=(),
+            _is_on_leave=False,
         )
 
     return plain_card

@@ -109,6 +109,7 @@ class Scorecard(_LazyDetails):
     bloc: str | None = field(default=None, kw_only=True)
     periods: Mapping[str, Interval | None] = field(factory=FrozenDict, eq=False, kw_only=True)
     _required_gaps: tuple[str, ...] = field(default=(), eq=False, init=False)
+    _is_on_leave: bool = field(default=False, eq=False, init=False)
 
     def __repr__(self) -> str:
         """Return unit, stage, and the total or its range."""
@@ -158,6 +159,16 @@ class Scorecard(_LazyDetails):
         )
 
     @property
+    def is_on_leave(self) -> bool:
+        """Whether the unit is not classified because it was on leave in all of the scored periods.
+
+        >>> import covenant_rules as cr
+        >>> cr.score(cr.load("specs/nghe-an/du-thao/2025"))["don-vi-a"].card.is_on_leave
+        False
+        """
+        return self._is_on_leave
+
+    @property
     def status_reason(self) -> Text | None:
         """Why the unit is not ranked or not classified, with criteria named by title.
 
@@ -166,6 +177,8 @@ class Scorecard(_LazyDetails):
         >>> card.status_reason.vi
         'thiếu số liệu bắt buộc của “Báo cáo giải trình và phối hợp chấm điểm”'
         """
+        if self._is_on_leave:  # records hold `because`, which only says that nothing is assessed
+            return word("standings.on_leave")
         # The ids of the lines and slots whose missing figures leave the unit not classified.
         blockers = set(self._required_gaps)
         if not blockers:

@@ -40,14 +40,13 @@ def write_account(year: Year, unit: str) -> bytes:
     widths = [number_width(rows), 0, 19, 20]  # in millimetres; 0 takes what is left
     policy = year.standings.bloc.awards  # None if the year has no classes or awards
     class_id = None if awaits_year_end else year.classes.get(unit)
+    reasons = [] if awaits_year_end else year.own_reasons(unit, is_personal=year.body is Body.STAFF)
     return year.write(
         "giai-trinh",
         name=year.names[unit],
         account=table(heads, rows, widths, alignments="clrr", together=False, signed=True),
         rating=policy.title(class_id).in_(language) if policy and class_id else "",
-        reasons=[]
-        if awaits_year_end
-        else year.own_reasons(unit, is_personal=year.body is Body.STAFF),
+        reasons=[*reasons, *year.remarks.get(unit, ())],
         representative=text_or(year.member(unit).name, "", language),
         total="—" if awaits_year_end else total_text(result.card, rounding, language),
         rank=result.rank or "",

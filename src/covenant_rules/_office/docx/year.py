@@ -72,6 +72,7 @@ class Year:
         bloc: the name of this bloc, where it is one of several that *whole* holds.
         label: its name among blocs whose covenants have the same title.
         beside: for a movement, the year in whose papers it stands.
+        remarks: the caller's further lines for the account of each unit.
     """
 
     standings: Standings
@@ -84,6 +85,7 @@ class Year:
     label: str = ""
     notices: Notices = field(factory=Notices)
     beside: Standings | None = None
+    remarks: Mapping[str, Sequence[str]] = field(factory=dict)
 
     @property
     def is_movement(self) -> bool:
