@@ -18,6 +18,7 @@ CRITERIA = {"x": "1.1", "y": "1.2"}
 HALF_YEARS = {"h1": ("01-01", "06-30"), "h2": ("07-01", "12-31")}
 TREATMENTS = ("pending", "zero", "zero", "not_classified")
 KINDS = ("figure", "figure", "total", "part", "rank", "decision", "decision")  # of results
+BOTH_HALVES = "h1..h2"
 TITLES = {"a": "An", "b": "Bình", "c": "Cẩm", "d": "Dương", "q": "Quế", "new": "Mới", "body": "Sở", "heir": "Kế"}
 
 
@@ -157,6 +158,8 @@ def draw_figure_link(drawing, sources, kinds, has_periods, has_several):
         ways = (*ways, "percent")
     if has_several or tape.one_in(5):
         link["over"] = tape.of(ways)
+    if has_periods and link["take"] == "figure" and "is" not in link and tape.one_in(3):
+        link |= {"period": BOTH_HALVES, "over": "sum"}
     return link
 
 

@@ -21,6 +21,7 @@ from covenant_rules._engine.formula.quantity import ANY
 from covenant_rules._engine.model import links as shapes
 from covenant_rules._load.links.dated_match import spans_of
 from covenant_rules._load.links.group_names import group_names
+from covenant_rules._load.links.period_sums import summed_term
 from covenant_rules._load.links.structuring import ALL_UNITS, EACH_PERIOD
 from covenant_rules._office.docx.year import Year
 
@@ -115,6 +116,8 @@ class _LinkedTerms:
             return word(f"links.{link.among}").filled(titles) if link.among else titles
         if link.take is shapes.Take.FIGURE:
             title = measure_title(covenant, link.of[0])
+            if term := summed_term(link, covenant):
+                return word("links.sum_of_periods").filled(term.title, title)
         elif link.of:  # a result of one content or criterion, such as its points
             title = word(f"links.{link.take}_of").filled(item_title([covenant], link.of[0]))
         else:  # a result of the whole covenant, such as the rank

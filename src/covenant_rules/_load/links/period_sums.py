@@ -1,0 +1,87 @@
+"""Adds up one figure of a source over some of its periods, for a link with `over: sum` and `period: q1..q4`."""
+
+from __future__ import annotations
+
+from covenant_rules._common.diagnostics import ReportError, SpecError, diagnostic
+from covenant_rules._common.language import word
+from covenant_rules._engine.awards.facts import NO
+from covenant_rules._engine.awards.numbers import figures_by_period
+from covenant_rules._engine.compiled.bloc import BUILT_IN_MEASURES
+from covenant_rules._engine.compiled.covenant import Covenant, Effect
+from covenant_rules._engine.formula.interval import Interval
+from covenant_rules._engine.formula.quantity import Measure, Unit
+from covenant_rules._engine.model.links import Link, Links, Over, Take
+from covenant_rules._engine.model.terms import Unknown
+from covenant_rules._engine.scoring.evidence import UnitEvidence, evidence_of
+from covenant_rules._engine.scoring.period_names import term_written
+from covenant_rules._engine.scoring.periods import Term
+from covenant_rules._engine.scoring.standing import Standings
+from covenant_rules._load.links.awaited import is_awaited
+
+MISFITTING_KEY = "E460"
+
+
+def summed_term(link: Link, covenant: Covenant) -> Term | None:
+    """Return the periods of a source with this *covenant* whose figures *link* adds up; None if it takes one result.
+
+    Raises:
+        ReportError: the link names a range that the covenant lacks.
+    """
+    adds_figures = link.take is Take.FIGURE and link.over is Over.SUM and link.is_ is None
+    if not adds_figures or link.period is None or "@" in link.of[0]:
+        return None
+    if ".." in link.period:
+        return term_written(covenant, link.period)
+    try:
+        term = term_written(covenant, link.period)
+    except ReportError:  # it is reported with the figure, like any other unknown period
+        return None
+    return term if len(term.periods) > 1 else None
+
+
+def may_add_units(link: Link, shape: Links) -> bool:
+    """Say whether *link* may give some unit the results of several."""
+    return len(link.from_) > 1 or any(shape.sources[source].match for source in link.from_)
+
+
+def sums_by_unit(
+    standings: Standings, measure: Measure, term: Term, *, is_combined: bool
+) -> dict[str, Interval]:
+    """Return each unit's sum of *measure* over those periods of *term* that count for it.
+
+    A unit has no sum if none counts, or if one was scored without a figure that could hide a case. Where the sums of
+    several units are added (*is_combined*), that figure is awaited instead, since the unit would be left out.
+
+    Raises:
+        SpecError: the figures of *measure* cannot be added.
+    """
+    # A built-in figure, such as the number of periods worked, is of the whole year in every period.
+    if measure.quantity.unit in (Unit.DATE, Unit.LEVEL) or measure.id in BUILT_IN_MEASURES:
+        raise SpecError(diagnostic(MISFITTING_KEY, name="over", remedy=word("links.fix_sum")))
+    bloc_evidence = evidence_of(standings.bloc, standings.stage)
+    sums = {}
+    for result in standings:
+        evidence = bloc_evidence.of(result.unit)
+        addends = [
+            _addend(measure.id, period, figure, evidence, is_combined=is_combined)
+            for period, figure in figures_by_period(measure.id, evidence).items()
+            if period in term.periods
+        ]
+        known = [addend for addend in addends if addend is not None]
+        if known and len(known) == len(addends):
+            sums[result.unit] = sum(known, NO)
+    return sums
+
+
+def _addend(
+    measure: str, period: str | None, figure: Interval, evidence: UnitEvidence, *, is_combined: bool
+) -> Interval | None:
+    """Return what the *figure* of one period adds to a sum; None if it is lacking for good."""
+    if figure.exact is not None or is_awaited(measure, period, evidence, is_combined=False):
+        return figure
+    # A blank bonus or penalty counted as none in its period, and so did a line that did not apply.
+    lines = evidence.participation.lines_using(measure, period) or []
+    if all(line.effect is not Effect.AWARD and line.when_missing is Unknown.ZERO for line in lines):
+        return NO
+    is_open = is_combined and is_awaited(measure, period, evidence, is_combined=True)
+    return figure if is_open else None
