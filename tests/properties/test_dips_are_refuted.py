@@ -13,7 +13,7 @@ import covenant_rules as cr
 from covenant_rules import model as m
 from covenant_rules._analysis.proofs.losses import Losses
 from covenant_rules._analysis.proofs.solver import UNKNOWN
-from covenant_rules.plugin import Number, Points, Quantity, Sector
+from covenant_rules.plugin import Number, Points, Quantity, Sector, ratio
 from covenant_rules.testing import invariants
 
 Figure = Annotated[Number, Quantity("number", low=0, high=1000, decimals=1)]
@@ -238,6 +238,49 @@ def test_a_baseline_or_a_workload_is_no_result(function):
     assert proof
     assert proof.undirected == ("due",)
     assert "(due)" in opening_of(proof)
+
+
+Files = Annotated[int, Quantity("count", low=0, high=4000)]
+Faults = Annotated[int, Quantity("count", low=0, high=40)]
+RATES = {
+    "quotient": lambda files, late, lost: 100 * late / max(files, 1),
+    "guarded": lambda files, late, lost: 100 * late / files if files else 0,
+    "ratio": lambda files, late, lost: 100 * ratio(late, files, if_zero=0),
+    "rest": lambda files, late, lost: 100 - 100 * (files - late) / files if files else 0,
+    "sum": lambda files, late, lost: 100 * (late + lost) / max(files, 1),
+}
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("has_dip", [True, False])
+@pytest.mark.parametrize("rate_of", RATES.values(), ids=RATES)
+def test_the_part_of_a_rate_is_a_result_though_a_large_whole_forgives_it(rate_of, has_dip):
+    """Of 100 files, 4 late ones earn 2.5 points with the dip, and 5 earn 5. Of 4,000, even 40 earn all."""
+
+    def late_files(files: Files, late: Faults, lost: Faults, /, *, points: Points) -> Points:
+        rate = rate_of(files, late, lost)
+        if rate <= 2:
+            return points
+        if has_dip and rate <= 4:
+            return points / 4
+        return max(points - rate, 0)
+
+    proof = cr.prove(cr.covenant_of("Office", [m.Criterion("1", "Files", 10, rule=declared(late_files))]))
+
+    assert bool(proof) is not has_dip
+    assert "1_late" not in proof.undirected
+
+
+def test_a_baseline_inside_a_rate_is_no_result():
+    def grown(x: Figure, due: Figure, faults: Count, /, *, points: Points) -> Points:
+        if due >= 95 and x >= 95:
+            return points
+        return points if (x - due) / max(faults, 1) >= 2 else 0
+
+    proof = proof_of(grown)
+
+    assert proof
+    assert "due" in proof.undirected
 
 
 def steps(margin, has_dip):
