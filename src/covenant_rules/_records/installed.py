@@ -5,7 +5,7 @@ A record mostly *embeds* the sectors that it used. It also names each plugin's v
 
 from __future__ import annotations
 
-from collections.abc import Iterator, Mapping
+from collections.abc import Container, Iterator, Mapping
 
 from covenant_rules._common.diagnostics import CovenantError, Diagnostic, diagnostic
 from covenant_rules._common.version import engine
@@ -46,11 +46,14 @@ def _versions_to_name(record: Record, registry: Registry, sector: str) -> tuple[
     return recorded, installed
 
 
-def compare_sectors(record: Record, embedded: Registry, registry: Registry) -> Iterator[Diagnostic]:
+def compare_sectors(
+    record: Record, embedded: Registry, registry: Registry, traced_otherwise: Container[str]
+) -> Iterator[Diagnostic]:
     """Yield a diagnostic for each difference between the *embedded* sectors of *record* and those of *registry*.
 
     An edition of a rule never changes its formula. All else may change with the version of a plugin, or of a package
     that it builds on, so it is an error only where the record names the very versions that are installed.
+    The rules named in *traced_otherwise* have another formula with the same values, which is only a warning.
     """
     all_recorded, all_installed = versions_of(record, registry)
     # With the same versions a difference is an error, and with others only a warning.
@@ -70,7 +73,11 @@ def compare_sectors(record: Record, embedded: Registry, registry: Registry) -> I
         for name, definition in comparable_definitions(sector, known_rules).items():
             rule = sector.editions.get(name)
             installed_rule = installed_sector.editions.get(name)
-            if rule and installed_rule and rule.fingerprint != installed_rule.fingerprint:
+            if name in traced_otherwise:
+                yield diagnostic(
+                    CHANGED_SINCE, name=name, recorded=all_recorded, installed=all_installed
+                )
+            elif rule and installed_rule and rule.fingerprint != installed_rule.fingerprint:
                 if is_same_rule(name, rule.fingerprint, installed_rule.fingerprint):
                     continue
                 yield diagnostic(

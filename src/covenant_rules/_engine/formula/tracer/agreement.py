@@ -9,6 +9,7 @@ from __future__ import annotations
 import math
 import re
 from collections.abc import Callable, Collection, Iterable, Iterator, Mapping, Sequence
+from contextlib import suppress
 from datetime import date
 from decimal import Decimal
 from fractions import Fraction
@@ -34,6 +35,7 @@ from covenant_rules._engine.formula.tree import (
     Symbol,
     arrange,
     rewrite,
+    symbols,
 )
 
 FEW_SAMPLES = 4  # every rule meets them, so they are part of the time of loading
@@ -81,21 +83,13 @@ class Trial:
 
         A covenant's table may tell any two values apart, so each of its columns is tried with many bands.
         """
-        widths = self._table_widths().values()
+        widths = _table_widths(self.formula).values()
         for column in range(max(widths, default=1)):
             table_of = cache(partial(_fine_table, self._limits(), column))
             samples = self._samples_on(paths, least)
             if self._first_difference(samples, table_of, counts_errors=False) is not None:
                 return True
         return False
-
-    def _table_widths(self) -> dict[str, int]:
-        """Return the number of columns of each table that the covenant has yet to give, by its name."""
-        return {
-            node.data: len(node.args)
-            for node in arrange([self.formula])
-            if isinstance(node, Apply) and node.op is Op.TABLE and isinstance(node.data, str)
-        }
 
     def _first_difference(
         self,
@@ -110,7 +104,7 @@ class Trial:
             FormulaError: the function has kept a symbol from its trace.
         """
         # A table that the covenant has yet to give is only a name. Both sides get the same sample in its place.
-        tables = {name: table_of(width) for name, width in self._table_widths().items()}
+        tables = {name: table_of(width) for name, width in _table_widths(self.formula).items()}
         calculation = Calculation.of([rewrite(self.formula, lambda n: _with_table(n, tables))])
 
         def table(name: str) -> Table:
@@ -165,7 +159,7 @@ class Trial:
     def _samples_on(self, paths: Sequence[Path], least: int) -> Iterator[dict[str, Fraction]]:
         """Yield at *least* so many samples, and two for each of the *paths*, within the limits that hold on it."""
         limits = self._limits()
-        symbols = [Symbol(name, quantity) for name, quantity in self.quantities.items()]
+        figures = [Symbol(name, quantity) for name, quantity in self.quantities.items()]
 
         @cache
         def values_within(symbol: Symbol, allowed: Interval) -> Sequence[Fraction]:
@@ -174,7 +168,7 @@ class Trial:
 
         generator = Random(0)  # noqa: S311  (no secret)
         for path in paths:
-            pools = {s.name: values_within(s, path.facts.range_of(s)) for s in symbols}
+            pools = {s.name: values_within(s, path.facts.range_of(s)) for s in figures}
             for _ in range(max(2, math.ceil(least / len(paths)))):
                 yield {name: generator.choice(values) for name, values in pools.items()}
 
@@ -198,6 +192,45 @@ class Trial:
             for name, quantity in self.quantities.items()
             if quantity.unit is Unit.DATE
         }
+
+
+def agree_on_samples(first: Node, second: Node) -> bool:
+    """Say whether two formulas have the same value on many samples, which are the same in every process.
+
+    Half of the samples take only the numbers that the formulas mention. These are few, so figures often tie, and even
+    a branch for `a == 3 and b == 5` is met.
+    """
+    difference = Apply(Op.SUBTRACT, (first, second))
+    mentioned = {node.value for node in arrange([difference]) if isinstance(node, Constant)}
+    limits = sorted(mentioned.union(map(Fraction, _USUAL_NUMBERS)))
+    tables = {
+        name: _fine_table(limits, 0, width) for name, width in _table_widths(difference).items()
+    }
+    calculation = Calculation.of([rewrite(difference, lambda node: _with_table(node, tables))])
+    quantities = {symbol.name: symbol.quantity for symbol in symbols(difference)}
+    around = {name: _values_around(quantity, limits) for name, quantity in quantities.items()}
+    among = {
+        name: _values_among(quantity, sorted(mentioned)) or around[name]
+        for name, quantity in quantities.items()
+    }
+    generator = Random(0)  # noqa: S311  (no secret)
+    for _ in range(MANY_SAMPLES // 2):
+        for pools in (among, around):
+            values = {name: generator.choice(pool) for name, pool in pools.items()}
+            # A setting that divides may be drawn as 0, which no covenant can give it.
+            with suppress(ZeroDivisionError, CovenantError):
+                if any(calculation(values)):
+                    return False
+    return True
+
+
+def _table_widths(formula: Node) -> dict[str, int]:
+    """Return the number of columns of each table that the covenant has yet to give, by its name."""
+    return {
+        node.data: len(node.args)
+        for node in arrange([formula])
+        if isinstance(node, Apply) and node.op is Op.TABLE and isinstance(node.data, str)
+    }
 
 
 def _ends(allowed: Interval) -> list[Fraction]:
