@@ -40,9 +40,10 @@ from covenant_rules._engine.formula.algebra import (
     steps,
     when,
 )
+from covenant_rules._engine.formula.annotations import Like
 from covenant_rules._engine.formula.number import AnyNumber as _AnyNumber
 from covenant_rules._engine.formula.quantity import ANY, POINTS, Measure, Quantity
-from covenant_rules._engine.formula.reading import Like, Shape, TableOver, Within, Yield
+from covenant_rules._engine.formula.reading import Shape, TableOver, Within, Yield
 from covenant_rules._engine.formula.table import Band, Row, Table
 from covenant_rules._engine.rules.hooks import hookimpl
 from covenant_rules._engine.rules.ready import Citation, Ready, percent_of

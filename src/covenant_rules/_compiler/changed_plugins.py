@@ -7,12 +7,11 @@ from __future__ import annotations
 
 from collections import defaultdict
 from collections.abc import Iterator
-from enum import Enum
 from functools import lru_cache
 from typing import Any
 
 from covenant_rules._common.language import word
-from covenant_rules._common.semantics import REAL_VALUES, is_replay
+from covenant_rules._common.semantics import is_replay
 from covenant_rules._engine.rules.definitions import INDICATOR, USE, definition_id
 lazy from covenant_rules._compiler.covenant.scope import LineScope
 lazy from covenant_rules._engine.rules.loading import Committed, Plugin
@@ -20,13 +19,8 @@ lazy from covenant_rules._engine.rules.published import Comparison
 lazy from covenant_rules._engine.rules.registry import Registry
 
 CHANGED_PLUGIN = "W206"
-
-
-class _Cause(Enum):
-    """Why a definition differs from its fingerprint: its author changed it, or we no longer misread it."""
-
-    PLUGIN = "plugin"
-    CORRECTION = "correction"
+# The cause of a change is this, or else the name of the correction since which we no longer misread a rule.
+_BY_AUTHOR = "author"
 
 
 def check_plugins(scope: LineScope, scorecard: str | None) -> None:
@@ -43,20 +37,19 @@ def check_plugins(scope: LineScope, scorecard: str | None) -> None:
         if not names or plugin.outcome.committed is None:
             continue
         committed = plugin.outcome.committed
-        names_by_cause: dict[_Cause | None, set[str]] = defaultdict(set)
+        names_by_cause: dict[str, set[str]] = defaultdict(set)
         for name in names:
-            cause = _cause_of_change(name, plugin.sector, committed, scope.registry)
-            names_by_cause[cause].add(definition_id(name))
-        for cause in _Cause:
-            if cause in names_by_cause:
-                _warn(scope, plugin, names_by_cause[cause], cause)
+            if cause := _cause_of_change(name, plugin.sector, committed, scope.registry):
+                names_by_cause[cause].add(definition_id(name))
+        for cause in sorted(names_by_cause):
+            _warn(scope, plugin, names_by_cause[cause], cause)
 
 
-def _warn(scope: LineScope, plugin: Plugin, names: set[str], cause: _Cause) -> None:
+def _warn(scope: LineScope, plugin: Plugin, names: set[str], cause: str) -> None:
     details: dict[str, Any] = {}
-    if cause is _Cause.CORRECTION:
+    if cause != _BY_AUTHOR:
         advice = word("calls.corrected_rule").filled(plugin.sector)
-        details = {"correction": REAL_VALUES, "own_help": advice}
+        details = {"correction": cause, "own_help": advice}
     scope.problems.add(
         CHANGED_PLUGIN,
         ("covenant",),
@@ -83,19 +76,19 @@ def _names_in_use(scope: LineScope, scorecard: str | None) -> Iterator[str]:
 @lru_cache(maxsize=4096)  # thousands of covenants use the same definitions; no replay gets here
 def _cause_of_change(
     name: str, sector_id: str, committed: Committed, registry: Registry
-) -> _Cause | None:
+) -> str | None:
     """Return why the definition *name* differs from its committed fingerprint; None if it does not.
 
     A damaged file or entry counts as the plugin's change. It never raises, since that would keep a year from loading.
     """
     if committed.entries is None:
-        return _Cause.PLUGIN
+        return _BY_AUTHOR
     sector = registry.sector(sector_id)
     assert sector is not None
     comparison = Comparison(sector, committed.entries, registry)
     try:
         if comparison.change(name) is not None:
-            return _Cause.PLUGIN
-        return _Cause.CORRECTION if comparison.is_corrected(name) else None
+            return _BY_AUTHOR
+        return comparison.correction(name)
     except ArithmeticError, AttributeError, KeyError, TypeError, ValueError:
-        return _Cause.PLUGIN
+        return _BY_AUTHOR

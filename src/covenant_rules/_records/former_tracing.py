@@ -1,5 +1,6 @@
 """Reads a rule as earlier releases did, so that their records and committed fingerprints still hold.
 
+Up to 0.26.0 annotations were evaluated late, so the rules of a loop got those of its last round.
 Up to 0.24.0 two core rules had other formulas, and so had every rule that calls them.
 Up to 0.14.0 they only guessed how a rule spells its levels.
 Up to 0.4.0 a day equalled no date. Before 0.4.0 they traced the function itself: a float was no decimal, a level no
@@ -14,6 +15,7 @@ from typing import Any, Never
 
 from covenant_rules._common.diagnostics import FormulaError, diagnostic
 from covenant_rules._common.semantics import CORE_FORMULAS, MISSED_TARGET, REAL_VALUES, undoing
+from covenant_rules._engine.formula.annotations import KEPT_ANNOTATIONS
 from covenant_rules._engine.formula.reading import Reading, read
 from covenant_rules._engine.formula.tracer.expression import Expression, build_expression, node_of
 from covenant_rules._engine.formula.tracer.paths import IntPaths
@@ -91,6 +93,11 @@ def former_readings(function: Callable[..., object]) -> Iterator[tuple[Reading, 
             reading = _read_or_none(function, **manner)
         if reading is not None:
             yield reading, correction
+    for corrections in ([KEPT_ANNOTATIONS], [KEPT_ANNOTATIONS, CORE_FORMULAS]):
+        with undoing(corrections):
+            reading = _read_or_none(function)
+        if reading is not None:
+            yield reading, KEPT_ANNOTATIONS
 
 
 def had_fingerprint(rule: Rule, fingerprint: str) -> bool:

@@ -273,10 +273,14 @@ def conformance(
     return test
 
 
-def corrected_rules(tested: SectorUnderTest) -> list[str]:
-    """Return the rules whose committed fingerprint is that of a formula which the library had misread."""
+def corrected_rules(tested: SectorUnderTest) -> dict[str, str]:
+    """Return each rule whose committed fingerprint is that of a misread formula, with the correction's name."""
     publication = Publication(tested)
-    return list(filter(publication.is_corrected, publication.names))
+    return {
+        name: correction
+        for name in publication.names
+        if (correction := publication.correction(name))
+    }
 
 
 def commit(tested: SectorUnderTest) -> list[str]:

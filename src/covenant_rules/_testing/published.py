@@ -13,7 +13,6 @@ from typing import Any
 
 from attrs import frozen
 
-from covenant_rules._common.semantics import REAL_VALUES
 from covenant_rules._engine.rules.definitions import Definition, definitions_of
 from covenant_rules._engine.rules.editions import may_have_meant_earlier_edition
 from covenant_rules._engine.rules.loading import Plugin
@@ -52,9 +51,9 @@ class Publication:
                 yield change
             elif change:
                 yield f"{change} (before version 1, {command} accepts the change)"
-            elif self.is_corrected(name):
+            elif correction := self.correction(name):
                 yield (
-                    f"an earlier release misread `{name}`, which correction `{REAL_VALUES}` has fixed:"
+                    f"an earlier release misread `{name}`, which correction `{correction}` has fixed:"
                     f" run {command}, with no new edition, and tell its users to score again"
                 )
             elif name in self._declared and not self._is_committed(name):
@@ -73,9 +72,9 @@ class Publication:
             return change
         return self._change_of_former_fingerprint(name)
 
-    def is_corrected(self, name: str) -> bool:
-        """Say whether only a correction of the library has changed the formula of the rule *name*."""
-        return self._comparison.is_corrected(name)
+    def correction(self, name: str) -> str | None:
+        """Return the correction of the library that alone has changed the formula of the rule *name*, if any."""
+        return self._comparison.correction(name)
 
     def _change_of_former_fingerprint(self, name: str) -> str | None:
         """Return how a rule or a ready definition differs from its fingerprint in a file from before 0.8, or None."""
@@ -84,7 +83,7 @@ class Publication:
             return None
         if definition.kind == "rule" and name in self._committed:
             is_same = had_fingerprint(self._registry[name], self._committed[name])
-            if not is_same and not self.is_corrected(name):
+            if not is_same and self.correction(name) is None:
                 return changed_formula(name)
         key = key_before_0_8(name)
         if definition.kind == "ready" and key in self._committed:

@@ -158,6 +158,7 @@ DECIMALS = """
 FIGURES["growth"] = Annotated[Decimal, Quantity("number", low=-10, high=10, decimals=1)]
 FIGURES["size"] = Annotated[Decimal, Quantity("number", low=0, high=10, decimals=1)]
 FIGURES["change"] = Annotated[float, Quantity("number", low=-10, high=10, decimals=1)]
+STEP = Decimal("0.5")
 """
 
 
@@ -170,6 +171,17 @@ FIGURES["change"] = Annotated[float, Quantity("number", low=-10, high=10, decima
         ("(size - 5) // 2", "size"),
         ("size // -2", "size"),
         ("-7 // (size + 1)", "size"),
+        ("(Decimal(n) - 5) // 2", "n"),
+        ("(Decimal(str(n)) - 5) % 2", "n"),
+        ("(n - 5) // Decimal(2)", "n"),
+        ("sum(divmod(n - 5, STEP))", "n"),
+        ("(n - 5) // (3 * STEP + 1)", "n"),
+        ("(n * Decimal('0.1') - 3) // 2", "n"),
+        ("(round(abs(Decimal(n)) / 3, 1) - 5) // 2", "n"),
+        ("(Decimal(n).quantize(Decimal(1)) ** 2 - 5) // 2", "n"),
+        ("(Decimal(n) // 2 - 5) // 2", "n"),
+        ("(Decimal(n) / (n - 60) if n else 0) // 2", "n"),
+        ("(Decimal(int(n > 3)) - 5) // 2", "n"),
     ],
 )
 def test_a_decimal_that_python_cuts_towards_zero_is_refused(body, name):
@@ -195,6 +207,26 @@ def test_other_whole_divisions_are_as_in_python(body, name):
     assert not rule.reading.warnings
     for text in ("0", "1.5", "7.5") if name == "size" else ("-7.5", "-1.5", "0", "7.5"):
         assert rule.points(text) == plain(float(text) if name == "change" else Decimal(text))
+
+
+@pytest.mark.parametrize(
+    "body",
+    [
+        "Decimal(n) // 2 + n % Decimal(3)",
+        "(Decimal(n) - 5) // 2 if n >= 5 else 0",
+        "(n - 5) // 2 + Decimal(n)",
+        "(float(Decimal(n)) - 5) // 2",
+        "(n - 5) // float(STEP)",
+        "(int(Decimal(n) / 2) - 5) // 2",
+        "maximum(Decimal(n) - 5, -3) // 2",
+    ],
+)
+def test_a_decimal_that_a_rule_makes_refuses_no_other_division(body):
+    plain = function_of(body, ["n"], before=DECIMALS)
+    _, rule = declared(body, ["n"], DECIMALS)
+
+    assert not rule.reading.warnings
+    assert [rule.points(n) for n in range(9)] == [plain(n) for n in range(9)]
 
 
 def test_a_day_is_still_its_ordinal():

@@ -15,6 +15,7 @@ from types import MappingProxyType, SimpleNamespace
 from typing import Annotated, NamedTuple
 from unittest.mock import patch
 
+import attrs
 import pytest
 
 import covenant_rules as cr
@@ -78,11 +79,20 @@ def prices_behind_classes(table):
     class Frozen:
         prices: dict
 
+    @attrs.frozen
+    class OfAttrs:
+        prices: dict
+
+    @attrs.frozen
+    class Converted:
+        each: int = attrs.field(converter=attrs.converters.optional(lambda key: table[key]))
+
     class Inherited(Prices):
         pass
 
     late, defaults, row, frozen, view = Fault.LATE, Defaults(), Row("each"), Frozen(table), MappingProxyType(table)
     fixed = frozendict(prices=table)
+    of_attrs = OfAttrs(table)
     return {
         "enum": lambda: Fault.LATE.price,
         "member": lambda: late.price,
@@ -91,6 +101,8 @@ def prices_behind_classes(table):
         "named tuple": row.price,
         "base class": lambda: Inherited.each(),  # noqa: PLW0108
         "frozen dataclass": lambda: frozen.prices["each"],
+        "frozen attrs": lambda: of_attrs.prices["each"],
+        "converter of attrs": lambda: Converted("each").each,
         "read-only view": lambda: view["each"],
         "frozendict": lambda: fixed["prices"]["each"],
     }
@@ -245,7 +257,18 @@ class PriceRow(NamedTuple):
     each: int
 
 
+@attrs.frozen
+class CheckedPrices:
+    each: int = attrs.field(validator=attrs.validators.ge(0))
+
+
+@attrs.define
+class OpenPrices:
+    each: int
+
+
 PRICES = Prices(2)
+OF_ATTRS = (CheckedPrices(2), OpenPrices(2))
 PRICE_ROW = PriceRow(2)
 
 
@@ -257,8 +280,15 @@ def logged_price():
 
 @pytest.mark.parametrize(
     "price",
-    [logged_price, lambda: PRICES.each, lambda: Fine.LATE.value, lambda: Prices(2).each, lambda: PRICE_ROW.each],
-    ids=["logger", "dataclass", "enum", "new object", "named tuple"],
+    [
+        logged_price,
+        lambda: PRICES.each,
+        lambda: Fine.LATE.value,
+        lambda: Prices(2).each,
+        lambda: PRICE_ROW.each,
+        lambda: OF_ATTRS[0].each,
+    ],
+    ids=["logger", "dataclass", "enum", "new object", "named tuple", "attrs"],
 )
 @pytest.mark.parametrize("points", [by_load, by_evaluate])
 def test_a_logger_or_a_constant_has_no_rule_traced_again(price, points):

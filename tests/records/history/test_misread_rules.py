@@ -146,7 +146,7 @@ def test_a_corrected_fingerprint_blames_no_plugin_and_needs_no_edition(install, 
     assert "misread quarters.all_sent@1 of" in warning
     assert "rule-gets-real-values" in warning
     assert "rule-gets-real-values" in objection
-    assert kit.corrected_rules(plugin) == ["quarters.all_sent@1"]
+    assert kit.corrected_rules(plugin) == {"quarters.all_sent@1": "rule-gets-real-values"}
     assert kit.commit(plugin) == []
     assert not list(checks.stable(subject("quarters"), plugin.sector.rules["quarters.all_sent"]))
 
@@ -189,3 +189,97 @@ def test_that_year_verifies_beside_a_refused_rule(install):
     install("plans", source.replace("@hookimpl\n", DAY_RULE.replace("quarters", "plans")))
 
     assert cr.verify((HERE / "plans-4cbe925.json").read_bytes()).standings["a"].total == 17
+
+
+SCALES = (HERE / "scales.py.txt").read_text(encoding="utf-8")
+SCALES_RECORD = (HERE / "scales-b244b1d.json").read_bytes()
+
+
+@pytest.mark.parametrize("top", ["", "from __future__ import annotations\n"])
+def test_a_record_of_rules_of_a_loop_verifies_and_names_the_correction(install, top):
+    """Order was high, and risk middling. The release gave 0 + 5 points; right are 10 + 5."""
+    install("scales", top + SCALES)
+
+    verification = cr.verify(SCALES_RECORD)
+
+    assert verification.standings["a"].total == 5
+    (misread,) = verification.warnings
+    assert (misread.code, misread.values["rule"].en) == ("W344", "scales.order@1")
+    assert misread.values["name"].en == "rule-keeps-its-annotations"
+    assert cr.Registry.discover()["scales.order"].points("cao") == 10
+
+
+def test_a_rule_of_a_loop_that_its_author_changed_is_still_an_error(install):
+    install("scales", SCALES.replace("5 * level", "4 * level"))
+
+    with pytest.raises(cr.CovenantError, match="E712"):
+        cr.verify(SCALES_RECORD)
+
+
+def test_the_plugin_with_a_loop_is_not_blamed_and_needs_no_edition(install, tmp_path):
+    install("scales", SCALES)
+    subject.cache_clear()
+    (tmp_path / "zz_scales_plugin/fingerprints.json").write_bytes((HERE / "scales-fingerprints.json").read_bytes())
+
+    registry = cr.Registry.discover()
+    covenant = cr.covenant_of("Year", [cr.Criterion("1", "Order", 10, rule="scales.order")], registry=registry)
+
+    bloc = cr.load(covenant, registry=registry)
+
+    (warning,) = (warning.message("en") for warning in bloc.warnings if warning.code == "W206")
+    assert "misread scales.order@1 of" in warning
+    assert "rule-keeps-its-annotations" in warning
+    assert kit.corrected_rules(subject("scales")) == {"scales.order@1": "rule-keeps-its-annotations"}
+    assert kit.commit(subject("scales")) == []
+
+
+def test_a_record_of_a_decimal_that_was_rounded_down_verifies_beside_its_refused_rule(install):
+    """For 2 the release gave 5 + floor(-1.5) = 3 points, where Python gives 4."""
+    install("halves", (HERE / "halves.py.txt").read_text(encoding="utf-8"))
+    record = (HERE / "halves-b244b1d.json").read_bytes()
+    parts = read(record, "record").parts
+
+    assert cr.verify(record).standings["a"].total == 3
+    with pytest.raises(cr.CovenantError, match="E361"):
+        cr.load(parts["covenant.yaml"].encode(), reports=parts["reports.csv"].encode(), registry=cr.Registry.discover())
+
+
+# 0.25.0 made this record on Python 3.11, whose sort compares in another order.
+JURY = (HERE / "jury.py.txt").read_text(encoding="utf-8")
+JURY_RECORD = (HERE / "jury-2f99330.json").read_bytes()
+MIDDLE = "sorted([a, b, c])[1]"
+
+
+@pytest.mark.slow
+def test_a_record_from_an_older_python_verifies_beside_its_unchanged_rules_that_sort(install):
+    """The middle of 4, 9 and 7 is 7, and the median of 4, 9, 7 and 8 is 7.5."""
+    install("jury", JURY)
+
+    verification = cr.verify(JURY_RECORD)
+
+    assert verification.standings["a"].total == 14.5
+    assert [warning.code for warning in verification.warnings] == ["W732", "W732"]
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize(
+    ("old", "new"),
+    [
+        (MIDDLE, "c"),
+        (MIDDLE, f"0 if a == b == c else {MIDDLE}"),
+        (MIDDLE, f"0 if (a, b, c) == (3, 5, 8) else {MIDDLE}"),
+        ("high=10", "high=9"),
+    ],
+)
+def test_a_changed_rule_that_sorts_is_an_error_though_it_gives_the_recorded_points(install, old, new):
+    install("jury", JURY.replace(old, new))
+
+    with pytest.raises(cr.CovenantError, match=r"E712.*jury\.middle"):
+        cr.verify(JURY_RECORD)
+
+
+def test_a_later_record_allows_no_other_formula_with_the_same_values(install):
+    install("scales", SCALES.replace("5 * level", "2 * level + 3 * level"))
+
+    with pytest.raises(cr.CovenantError, match=r"E712.*scales\.risk"):
+        cr.verify(SCALES_RECORD)

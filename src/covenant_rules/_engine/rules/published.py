@@ -13,7 +13,8 @@ from typing import Any
 from attrs import evolve, frozen
 
 from covenant_rules._common.diagnostics import CovenantError
-from covenant_rules._common.semantics import CORE_FORMULAS, undoing
+from covenant_rules._common.semantics import CORE_FORMULAS, REAL_VALUES, undoing
+from covenant_rules._engine.formula.annotations import KEPT_ANNOTATIONS
 from covenant_rules._engine.formula.interval import Interval
 from covenant_rules._engine.formula.reading import read
 from covenant_rules._engine.rules.definitions import (
@@ -27,12 +28,20 @@ from covenant_rules._engine.rules.indicators import EACH_SETTING
 from covenant_rules._engine.rules.meanings import Meaning, pinned_rule_name
 from covenant_rules._engine.rules.ready import indicator_of
 from covenant_rules._engine.rules.registry import Registry
-from covenant_rules._engine.rules.rule import fingerprint_of, readings_by_guess
+from covenant_rules._engine.rules.rule import Rule, fingerprint_of, readings_by_guess
 from covenant_rules._engine.rules.sector import LoadedSector
 
 PUBLISHED = "published "  # before the name of a definition in the file
 ADVICE_OF_NEW_ID = "restore it, and give the changed one another id"
 _NEW_EDITION = "restore it, and raise `edition` on a copy of its function whose name ends in `_`"
+
+
+@frozen
+class _Misread:
+    """A *rule* as we read it before a *correction*."""
+
+    rule: Rule
+    correction: str
 
 
 @frozen
@@ -64,17 +73,31 @@ class Comparison:
         if definition is None:
             return _removed_message(name)
         # The fingerprint of a rule's formula is stored apart from its meaning.
-        if self._has_other_formula(name) and not self.is_corrected(name):
-            return changed_formula(name)
+        if self._has_other_formula(name):
+            misread = self._misread_rule(name)
+            if misread is None:
+                return changed_formula(name)
+            # The misreading may have touched its parameters too, so they are compared as they were read then.
+            definition = rule_definition(misread.rule)
         return self._change_of_meaning(name, definition)
 
-    def is_corrected(self, name: str) -> bool:
-        """Say whether *name* is a rule that we misread when it was committed, and that its author has left alone."""
-        if not self._has_other_formula(name):
-            return False
-        function = self.registry[name].function
-        former = [] if function is None else readings_by_guess(function)
-        return self.committed[name] in map(fingerprint_of, former)
+    def correction(self, name: str) -> str | None:
+        """Return the correction that alone has changed the committed formula of the rule *name*, if any."""
+        misread = self._misread_rule(name) if self._has_other_formula(name) else None
+        return None if misread is None else misread.correction
+
+    def _misread_rule(self, name: str) -> _Misread | None:
+        """Return the rule *name* with the former reading that has its committed fingerprint, if there is one."""
+        rule = self.registry[name]
+        if rule.function is None:
+            return None
+        former = [(reading, REAL_VALUES) for reading in readings_by_guess(rule.function)]
+        with undoing([KEPT_ANNOTATIONS]), suppress(CovenantError):
+            former.append((read(rule.function), KEPT_ANNOTATIONS))
+        for reading, correction in former:
+            if fingerprint_of(reading) == self.committed[name]:
+                return _Misread(evolve(rule, reading=reading), correction)
+        return None
 
     def _has_other_formula(self, name: str) -> bool:
         if not ("@" in name and name in self.committed and name in self.registry):

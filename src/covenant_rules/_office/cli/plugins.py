@@ -28,7 +28,6 @@ from covenant_rules._common.diagnostics import (
     unknown_name_diagnostic,
 )
 from covenant_rules._common.language import Language, Text, say, word
-from covenant_rules._common.semantics import REAL_VALUES
 from covenant_rules._engine.formula.words import describe_formula
 from covenant_rules._engine.rules.loading import Plugin, PluginStatus, find_entry_points
 from covenant_rules._engine.rules.rule import Rule
@@ -222,7 +221,7 @@ def check_command(
     if working_folder not in sys.path:
         sys.path.insert(0, working_folder)
     # The definitions whose stored fingerprints `--commit` replaced: those that we had misread, and changed ones.
-    corrected = []
+    corrected = {}
     overwritten = []
     try:
         if commit:
@@ -238,8 +237,8 @@ def check_command(
     if as_json:
         _print_json(_report_data(name, report, [*corrected, *overwritten]))
     else:
-        for rule in corrected:
-            write(say("ready.corrected", language, rule, REAL_VALUES) + "\n")
+        for rule, correction in corrected.items():
+            write(say("ready.corrected", language, rule, correction) + "\n")
         _print_report(report, overwritten, language)
     return CLEAN if report.passed else ERRORS
 

@@ -30,8 +30,9 @@ from covenant_rules._engine.formula.structure.merging import NotFollowedError, a
 from covenant_rules._engine.formula.structure.operators import computed, equal, items_of, values_of
 from covenant_rules._engine.formula.tracer.copying import as_declared
 from covenant_rules._engine.formula.tracer.expression import Expression, node_of
+from covenant_rules._engine.formula.tracer.lazy_names import global_value
 from covenant_rules._engine.formula.tracer.paths import Trace
-from covenant_rules._engine.formula.tracer.source import KEPT_SOURCES, definition_of
+from covenant_rules._engine.formula.tracer.source import KEPT_SOURCES, definition_of, inner_codes
 from covenant_rules._engine.formula.tree import ONE, Apply, Node, Op
 
 
@@ -93,7 +94,7 @@ class Interpreter:
                 raise NotFollowedError
             cells = zip(code.co_freevars, function.__closure__ or (), strict=True)
             outer = {name: cell.cell_contents for name, cell in cells}
-            scope = ChainMap(outer, function.__globals__, vars(builtins))
+            scope = ChainMap(outer, _named_globals(function), vars(builtins))
             parameters = inspect.signature(function, follow_wrapped=False).parameters
             defaults = {name: parameter.default for name, parameter in parameters.items()}
             self._closures[function] = Closure(definition, scope, defaults)
@@ -229,6 +230,14 @@ class Interpreter:
 def _is_interpreted(function: object) -> bool:
     """Say whether *function* is written in Python by the author of a rule, which may be a core rule."""
     return type(function) is FunctionType and is_authors_module(function.__globals__["__name__"])
+
+
+def _named_globals(function: FunctionType) -> dict[str, Any]:
+    names = {name for code in inner_codes(function.__code__) for name in code.co_names}
+    module_names = function.__globals__
+    return {
+        name: global_value(module_names, name) for name in sorted(names) if name in module_names
+    }
 
 
 def _scope_of_call(function: Closure, args: Sequence[Any], kwargs: Mapping[str, Any]) -> Scope:

@@ -5,6 +5,7 @@ once for each *path* through its branches. `Reader` in `../reading.py` leads the
 
 1. `copying.py` makes an exact copy of the function, which `source.py` compiles anew. The copy gets the numbers of
    `written.py` and `floats.py`, and the functions of `stand_ins.py` and `called_rules.py`.
+   `lazy_names.py` carries out a `lazy import` that the function names.
 2. `tracing.py` runs the copy along the paths of `paths.py`, on the symbols of `expression.py`. `days.py` and
    `levels.py` let a figure act as a date or a level. `bytecode.py` finds what no symbol can notice.
 3. `joining.py` joins the paths into one formula. `narrowing.py` and `rate_facts.py` help to prove its limits.

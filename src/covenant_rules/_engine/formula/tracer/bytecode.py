@@ -25,6 +25,7 @@ from attrs import frozen
 
 from covenant_rules._common.diagnostics import Diagnostic, diagnostic
 from covenant_rules._engine.formula.places import instruction_place, is_authors_module
+from covenant_rules._engine.formula.tracer.lazy_names import global_value
 
 TYPE_TEST = "P163"
 IDENTITY_TEST = "P164"
@@ -46,7 +47,7 @@ def _instructions(code: CodeType) -> list[dis.Instruction]:
 
 def _loaded(
     instructions: Sequence[dis.Instruction],
-    global_names: Mapping[str, object],
+    global_names: dict[str, object],
     variables: Mapping[str, object],
 ) -> tuple[object, int]:
     """Return the value that the last of *instructions* loads, and how many instructions that takes.
@@ -58,7 +59,7 @@ def _loaded(
     if last.opname in ("LOAD_CONST", "LOAD_SMALL_INT", "LOAD_COMMON_CONSTANT"):
         return last.argval, 1
     if last.opname in _GLOBAL_LOADS:
-        return global_names.get(last.argval, vars(builtins).get(last.argval, _UNKNOWN)), 1
+        return global_value(global_names, last.argval, vars(builtins).get(last.argval, _UNKNOWN)), 1
     if last.opname == "LOAD_DEREF" or last.opname.startswith("LOAD_FAST"):
         # Since Python 3.13 one instruction may load two variables.
         name = last.argval if isinstance(last.argval, str) else last.argval[-1]
@@ -69,7 +70,7 @@ def _loaded(
         if isinstance(owner, ModuleType):
             # While a rule is traced, each module that it names is a wrapper around the real one.
             module = vars(owner).get("__wrapped__", owner)
-            return vars(module).get(last.argval, _UNKNOWN), length + 1
+            return global_value(vars(module), last.argval, _UNKNOWN), length + 1
         if isinstance(owner, type) and issubclass(owner, Enum):
             return owner.__members__.get(last.argval, _UNKNOWN), length + 1
         if isinstance(owner, type):
@@ -233,7 +234,7 @@ def _members(value: object) -> Sequence[object]:
 
 def _scan_code(
     code: CodeType,
-    global_names: Mapping[str, object],
+    global_names: dict[str, object],
     cells: Mapping[str, object],
     to_visit: list[object],
 ) -> Iterator[Diagnostic | IdentityTest]:
@@ -272,7 +273,7 @@ def _scan_code(
 
 
 def _identity_test(
-    code: CodeType, index: int, global_names: Mapping[str, object], cells: Mapping[str, object]
+    code: CodeType, index: int, global_names: dict[str, object], cells: Mapping[str, object]
 ) -> IdentityTest | None:
     """Return the finding for the `is` at instruction *index* of *code*; None if it cannot test a figure.
 

@@ -49,8 +49,13 @@ from covenant_rules._engine.formula.tracer.paths import (
     current_trace,
     required_trace,
 )
-from covenant_rules._engine.formula.tracer.written import DECIMAL_MODES, decimals_like
-from covenant_rules._engine.formula.tree import ZERO, Apply, Constant, Node, Op, Symbol, symbols
+from covenant_rules._engine.formula.tracer.written import (
+    DECIMAL_MODES,
+    decimals_like,
+    is_decimal,
+    note_negative_decimal,
+)
+from covenant_rules._engine.formula.tree import ZERO, Apply, Constant, Node, Op, Symbol
 
 POINTS_SETTING = "points"
 # The standard points of a line are known only later; each line is proved again with its own.
@@ -71,7 +76,6 @@ NEEDS_A_FLOAT = "P178"
 BEYOND_DAYS = "P180"
 UNKNOWN_TYPE = "W359"
 OWN_LOOKUP = "E360"
-NEGATIVE_DECIMAL = "E361"
 
 _LOOKUP_METHODS = ("__contains__", "__getitem__", "get")
 
@@ -170,7 +174,7 @@ def _operator(op: Op, *, swapped: bool = False) -> Callable[[Expression, object]
         if isinstance(other, str) and not isinstance(other, Level):
             self.retrace_if_level()
         left, right = (other, self) if swapped else (self, other)
-        return Expression(build_expression(op, left, right).node, _kind_of_result(left, right))
+        return _result_of(build_expression(op, left, right).node, left, right)
 
     return method
 
@@ -239,16 +243,23 @@ class Expression(MayBeDays):
         node: its formula.
         kind: whether it would be a `Fraction`, a `bool` or an `int` if the rule ran on numbers.
         stands_for: `date` or `timedelta`, if it is a number of days that the rule uses as one.
+        is_decimal: whether it would be a `Decimal` if plain Python ran the rule.
     """
 
-    __slots__ = ("kind", "node", "stands_for")
+    __slots__ = ("is_decimal", "kind", "node", "stands_for")
 
     def __init__(
-        self, node: Node, kind: Kind = Kind.FRACTION, *, stands_for: type | None = None
+        self,
+        node: Node,
+        kind: Kind = Kind.FRACTION,
+        *,
+        stands_for: type | None = None,
+        is_decimal: bool = False,
     ) -> None:
         self.node = node
         self.kind = kind
         self.stands_for = stands_for
+        self.is_decimal = is_decimal
 
     def as_plain_number(self) -> Expression:
         """Return the same figure, standing for neither a date nor a duration."""
@@ -322,7 +333,7 @@ class Expression(MayBeDays):
 
     def __abs__(self) -> Expression:
         # With the zero, ranges see that the result is never negative.
-        return Expression(build_expression(Op.MAXIMUM, self, -self, 0).node, _kind_of_result(self))
+        return _result_of(build_expression(Op.MAXIMUM, self, -self, 0).node, self)
 
     def __truediv__(self, other: object) -> Expression:
         return _quotient(self, other)
@@ -393,7 +404,7 @@ class Expression(MayBeDays):
             node = (round(_quotient(self, step)) * step).node
         else:
             node = build_expression(Op.ROUND, self, data=(decimals, RoundingMode.HALF_EVEN)).node
-        return Expression(node, _kind_of_result(self))
+        return _result_of(node, self)
 
     def quantize(self, exp: Fraction | Decimal, rounding: str | None = None) -> Expression:
         """Round as `Decimal.quantize` does."""
@@ -401,7 +412,8 @@ class Expression(MayBeDays):
         mode = DECIMAL_MODES.get(rounding or decimal.getcontext().rounding)
         if mode is None or not 0 <= decimals <= MOST:
             raise refusal(NO_FORMULA, used=f".quantize({exp}, {rounding})")
-        return build_expression(Op.ROUND, self, data=(decimals, mode))
+        rounded = build_expression(Op.ROUND, self, data=(decimals, mode))
+        return Expression(rounded.node, is_decimal=True)
 
     def to_integral_value(self, rounding: str | None = None) -> Expression:
         """Round as `Decimal.to_integral_value` does."""
@@ -675,6 +687,11 @@ def _kind_of_result(*values: object) -> Kind:
     return Kind.INTEGER if Kind.INTEGER in kinds else Kind.TALLY
 
 
+def _result_of(node: Node, *operands: object) -> Expression:
+    """Return *node* with the type that Python's arithmetic on *operands* would give."""
+    return Expression(node, _kind_of_result(*operands), is_decimal=any(map(is_decimal, operands)))
+
+
 def _of_truths(op: Op, left: object, right: object, *, used: str, word: str) -> Expression:
     """Return `&` or `|` of two conditions. Of numbers, refuse the operator *used* and advise *word*."""
     if not all(x.is_truth if isinstance(x, Expression) else type(x) is bool for x in (left, right)):
@@ -690,9 +707,10 @@ def _quotient(part: object, whole: object) -> Expression:
     """
     quotient = Apply(Op.DIVIDE, (node_of(part), node_of(whole)), None, author_place())
     divisor = quotient.args[1]
+    unguarded = Expression(quotient, is_decimal=is_decimal(part) or is_decimal(whole))
     trace = current_trace()
     if trace is None or not range_of(divisor).contains(NOTHING):
-        return Expression(quotient)
+        return unguarded
     is_zero = Apply(Op.EQUAL, (divisor, ZERO))
     is_guarded = trace.facts.given(is_zero, holds=True) is None
     # Without a guard, `x / points` is still allowed: the standard points are not known yet, so a small and a large
@@ -700,11 +718,13 @@ def _quotient(part: object, whole: object) -> Expression:
     divisor_ranges = [range_of(divisor)] if is_guarded else ranges_for_sample_points(divisor)
     ranges_with_zero = [limits for limits in divisor_ranges if limits.contains(NOTHING)]
     if not ranges_with_zero:
-        return Expression(quotient)
+        return unguarded
     # The trace forks here, unless a guard has decided it already.
     if trace.decide(is_zero):
         raise GuardlessDivisionError(may_be_zero(quotient, divisor, ranges_with_zero[0]))
-    return build_expression(Op.RATIO, part, whole, 0)
+    return Expression(
+        build_expression(Op.RATIO, part, whole, 0).node, is_decimal=unguarded.is_decimal
+    )
 
 
 def ranges_for_sample_points(node: Node) -> list[Interval]:
@@ -716,15 +736,11 @@ def _floored_quotient(part: object, whole: object) -> Expression:
     """Return `part // whole`, and refuse it for a `Decimal` that can be negative, which Python cuts towards zero."""
     quotient = _quotient(part, whole).__floor__()
     trace = current_trace()
-    if trace is None or not trace.decimal_parameters:
+    if trace is None or not (is_decimal(part) or is_decimal(whole)):
         return quotient
-    # What `int` or `math.floor` has made of a decimal is an int, and is floored like any other.
-    fractional = [node_of(value) for value in (part, whole) if _kind(value) is Kind.FRACTION]
-    decimals = [
-        symbol.name for symbol in symbols(*fractional) if symbol.name in trace.decimal_parameters
-    ]
-    if decimals and not all(trace.proves_not_negative(node_of(value)) for value in (part, whole)):
-        trace.warnings.append(diagnostic(NEGATIVE_DECIMAL, author_place(), name=decimals[0]))
+    if not all(trace.proves_not_negative(node_of(value)) for value in (part, whole)):
+        note_negative_decimal()
+    quotient.is_decimal = True  # `//` of a `Decimal` gives no `int`
     return quotient
 
 
@@ -735,7 +751,7 @@ def _remainder(part: object, whole: object) -> Expression:
     if isinstance(divisor, Constant):  # ranges would not see that the rest lies between 0 and it
         low, high = sorted((NOTHING, divisor.value))
         rest = build_expression(Op.MINIMUM, build_expression(Op.MAXIMUM, rest, low), high)
-    return Expression(rest.node, _kind_of_result(part, whole))
+    return _result_of(rest.node, part, whole)
 
 
 def node_of(value: object) -> Node:

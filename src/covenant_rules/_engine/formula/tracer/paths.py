@@ -7,7 +7,7 @@ That later call follows a *script*, the decisions up to and including the no, an
 
 from __future__ import annotations
 
-from collections.abc import Callable, Collection, Sequence
+from collections.abc import Callable, Sequence
 from contextvars import ContextVar
 from enum import Enum
 
@@ -85,7 +85,6 @@ class Trace:
         is_literal: whether the function itself is traced, as before 0.4.0, and not its copy with exact decimals.
         start: what is known before any condition.
         known_paths: those of another trace, if this one is only to see whether the rule takes them again.
-        decimal_parameters: the names of the parameters that the rule declares as `Decimal`.
         faults: what refuses the rule, but lets the trace go on to find more of its kind.
         hazards: what the rule did that a symbol may answer otherwise than a number would.
         suspicions: what is mostly harmless, such as a figure in a log; many samples decide.
@@ -101,7 +100,6 @@ class Trace:
     is_literal: bool = False
     start: Facts = field(factory=Facts)
     known_paths: Sequence[Path] = field(default=(), kw_only=True)
-    decimal_parameters: Collection[str] = field(default=(), kw_only=True)
     paths: list[Path] = field(factory=list)
     faults: list[Diagnostic] = field(factory=list)
     hazards: list[Diagnostic] = field(factory=list)

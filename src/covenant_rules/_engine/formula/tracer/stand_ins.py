@@ -97,7 +97,7 @@ def _float(value: Any = 0, /) -> Any:
     if isinstance(number, Expression):
         return Expression(number.node)  # the same formula, but no longer an int, a bool or a date
     if isinstance(number, Written):
-        return number
+        return number.retyped(is_decimal=False)
     if isinstance(number, int):
         return Written.of(number, source=float(number))  # it prints as "5.0"
     if isinstance(number, str) and "/" in number:  # from `str(x)` of an exact number
@@ -106,9 +106,12 @@ def _float(value: Any = 0, /) -> Any:
 
 
 def _decimal(value: Any = 0, context: Any = None) -> Any:
+    """Stand in for `Decimal`: as for `float`, but the result remembers that its `//` would cut towards zero."""
     value = _number(value)
-    if isinstance(value, Expression | Written) or (isinstance(value, str) and "/" in value):
-        return _float(value)
+    if isinstance(value, Expression):
+        return Expression(value.node, is_decimal=True)
+    if isinstance(value, Written) or (isinstance(value, str) and "/" in value):
+        return _float(value).retyped(is_decimal=True)
     return as_written(Decimal(value, context))
 
 

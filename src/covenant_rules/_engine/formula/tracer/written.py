@@ -10,9 +10,11 @@ from fractions import Fraction
 from numbers import Integral
 from typing import Any
 
+from covenant_rules._common.diagnostics import diagnostic
 from covenant_rules._common.frozen import FrozenDict
 from covenant_rules._common.language import decimal_places
 from covenant_rules._common.semantics import REAL_VALUES, undone
+from covenant_rules._engine.formula.places import author_place
 from covenant_rules._engine.formula.quantity import to_exact_number
 from covenant_rules._engine.formula.rounding import RoundingMode, round_exact
 from covenant_rules._engine.formula.tracer.days import (
@@ -22,7 +24,9 @@ from covenant_rules._engine.formula.tracer.days import (
     with_days,
 )
 from covenant_rules._engine.formula.tracer.floats import number_meant
+from covenant_rules._engine.formula.tracer.paths import current_trace
 
+NEGATIVE_DECIMAL = "E361"
 DECIMAL_MODES = FrozenDict(
     {
         decimal.ROUND_HALF_UP: RoundingMode.HALF_UP,
@@ -43,9 +47,44 @@ def _exactly(name: str) -> Callable[..., Any]:
         if not all(isinstance(operand, int | float | Fraction) for operand in operands):
             return NotImplemented
         result = inherited(self, *operands)
-        return Written(result) if type(result) is Fraction else result
+        if type(result) is not Fraction:
+            return result
+        number = Written(result)
+        number.is_decimal = any(map(is_decimal, (self, *operands)))
+        return number
 
     return method
+
+
+def _flooring(name: str) -> Callable[..., Any]:
+    """Return the method *name* of `//` or `%`, which refuses a negative `Decimal` in a rule."""
+    exactly = _exactly(name)
+
+    def method(self: Written, other: Any) -> Any:
+        result = exactly(self, other)
+        has_decimal = result is not NotImplemented and (is_decimal(self) or is_decimal(other))
+        if has_decimal and (self < 0) != (other < 0):
+            note_negative_decimal()
+        return result
+
+    return method
+
+
+def is_decimal(value: object) -> bool:
+    """Say whether *value*, a number or a symbol, would be a `Decimal` if plain Python ran the rule."""
+    if issubclass(type(value), MayBeDays):
+        return getattr(value, "is_decimal", False)
+    return issubclass(type(value), Decimal)
+
+
+def note_negative_decimal() -> None:
+    """Refuse the `//` or `%` that a traced rule is computing, since Python would cut it towards zero.
+
+    It stands among the warnings, so that a stored year still opens and its record verifies.
+    """
+    trace = current_trace()
+    if trace is not None:
+        trace.warnings.append(diagnostic(NEGATIVE_DECIMAL, author_place()))
 
 
 @with_days
@@ -58,23 +97,25 @@ class Written(Fraction, MayBeDays):
     (True, Fraction(3, 10))
     """
 
-    __slots__ = ("source", "stands_for")
+    __slots__ = ("is_decimal", "source", "stands_for")
     source: int | float | Decimal  # what the author wrote, for texts; a computed number has none
     stands_for: type | None
+    is_decimal: bool  # see the function of that name
 
     @classmethod
     def of(cls, value: Fraction | Decimal | int, source: float | Decimal) -> Written:
         """Return *value*, which prints like *source*."""
         number = cls(value)
         number.source = source
+        number.is_decimal = isinstance(source, Decimal)
         return number
 
     __add__, __radd__ = _exactly("__add__"), _exactly("__radd__")
     __sub__, __rsub__ = _exactly("__sub__"), _exactly("__rsub__")
     __mul__, __rmul__ = _exactly("__mul__"), _exactly("__rmul__")
     __truediv__, __rtruediv__ = _exactly("__truediv__"), _exactly("__rtruediv__")
-    __floordiv__, __rfloordiv__ = _exactly("__floordiv__"), _exactly("__rfloordiv__")
-    __mod__, __rmod__ = _exactly("__mod__"), _exactly("__rmod__")
+    __floordiv__, __rfloordiv__ = _flooring("__floordiv__"), _flooring("__rfloordiv__")
+    __mod__, __rmod__ = _flooring("__mod__"), _flooring("__rmod__")
     __pow__ = _exactly("__pow__")
     __lt__, __le__ = _exactly("__lt__"), _exactly("__le__")
     __gt__, __ge__ = _exactly("__gt__"), _exactly("__ge__")
@@ -116,8 +157,20 @@ class Written(Fraction, MayBeDays):
         decimals = decimals_like(exp)
         mode = DECIMAL_MODES.get(rounding or decimal.getcontext().rounding)
         if mode is None or decimals < 0:  # a rounding that only `Decimal` has
-            return Written(self._decimal().quantize(Decimal(1).scaleb(-decimals), rounding))
-        return Written(round_exact(self, decimals, mode))
+            rounded = Written(self._decimal().quantize(Decimal(1).scaleb(-decimals), rounding))
+        else:
+            rounded = Written(round_exact(self, decimals, mode))
+        rounded.is_decimal = True
+        return rounded
+
+    def retyped(self, *, is_decimal: bool) -> Written:
+        """Return the same number, which would or would not be a `Decimal` in plain Python."""
+        number = Written(self)
+        for name in ("source", "stands_for"):
+            if hasattr(self, name):
+                setattr(number, name, getattr(self, name))
+        number.is_decimal = is_decimal
+        return number
 
     def to_integral_value(self, rounding: str | None = None) -> Written:
         """Round as `Decimal.to_integral_value` does."""

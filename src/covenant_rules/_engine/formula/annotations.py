@@ -1,0 +1,176 @@
+"""The annotations of a rule, as they were when the rule was declared.
+
+Python evaluates an annotation, and the value of a `type` statement, only when somebody first asks for it. By then the
+variable of a loop has moved on, and every rule that the loop declared would get the levels of its last round.
+So declaring a rule evaluates them at once. If they name something that is defined further down, they wait, with a
+*snapshot* of the names that have a value already. An *evaluator* is a function that Python compiles from annotations
+or from a `type` statement.
+"""
+
+from __future__ import annotations
+
+import inspect
+from annotationlib import Format, call_annotate_function
+from collections.abc import Callable, Iterator, Mapping
+from contextlib import suppress
+from types import CellType, FunctionType, SimpleNamespace
+from typing import Annotated, Any, TypeAliasType, get_args, get_origin, get_type_hints
+
+from attrs import frozen
+
+from covenant_rules._common.semantics import undone
+from covenant_rules._engine.formula.quantity import Quantity
+
+# The correction before which annotations were evaluated when the rule was first read.
+KEPT_ANNOTATIONS = "rule-keeps-its-annotations"
+
+
+@frozen
+class Like:
+    """Gives a setting the same quantity as the evidence parameter named *evidence*.
+
+    >>> from typing import Annotated
+    >>> from covenant_rules.plugin import Like, Number
+    >>> Target = Annotated[Number, Like("actual")]
+    """
+
+    evidence: str
+
+
+def keep_annotations(function: Callable[..., object]) -> None:
+    """Give a rule that is being declared the annotations that it has now, for good."""
+    annotate = getattr(function, "__annotate__", None)
+    # There is no evaluator if a program has assigned the annotations, or if the rule was declared before.
+    if isinstance(function, FunctionType) and isinstance(annotate, FunctionType):
+        function.__annotate__ = _KeptAnnotations(annotate, _as_of_now(function, annotate))
+
+
+def annotations_of(function: Callable[..., object]) -> dict[str, Any]:
+    """Return the annotations of a rule as values, with the value of `type Count = …` in place of `Count`."""
+    kept = getattr(function, "__annotate__", None)
+    if undone(KEPT_ANNOTATIONS) and isinstance(kept, _KeptAnnotations):
+        return _evaluated(kept.original(Format.VALUE), _module_names(function), snapshots={})
+    return _evaluated(function.__annotations__, _module_names(function), snapshots={})
+
+
+@frozen(eq=False)
+class _KeptAnnotations:
+    """The `__annotate__` of a declared rule. Python, and whatever pickles the rule, get its annotations from it."""
+
+    original: FunctionType
+    as_declared: Callable[[], dict[str, Any]]
+
+    def __call__(self, requested: Format, /) -> dict[str, Any]:
+        if requested == Format.VALUE:
+            return self.as_declared()
+        return call_annotate_function(self.original, requested)  # for a tool such as `help`
+
+
+@frozen(eq=False)
+class _Snapshot:
+    """The globals and the outer variables of an evaluator at some moment."""
+
+    module_names: dict[str, Any]
+    cells: tuple[CellType, ...]
+
+
+type _Snapshots = Mapping[FunctionType, _Snapshot]
+
+
+def _as_of_now(function: FunctionType, annotate: FunctionType) -> Callable[[], dict[str, Any]]:
+    """Return a function that gives the annotations of *function*, whatever is assigned to their names later."""
+    module_names = _module_names(function)
+    present_names = module_names | _local_names(function)
+    written = None
+    # A name may be defined further down. Any other fault comes again, and is reported, when the rule is read.
+    with suppress(Exception):
+        written = function.__annotations__
+        return _evaluated(written, present_names, snapshots={}).copy
+
+    # `Format.FORWARDREF` is no help here: it would pass its placeholders into `Quantity(high=LIMIT)` and `Text(…)`.
+    snapshots = _take_snapshots(annotate)
+
+    def evaluate_later() -> dict[str, Any]:
+        annotations = written or _run(annotate, snapshots)
+        return _evaluated(annotations, module_names | present_names, snapshots)
+
+    return evaluate_later
+
+
+def _module_names(function: Callable[..., object]) -> dict[str, Any]:
+    return getattr(inspect.unwrap(function), "__globals__", {})
+
+
+def _local_names(function: FunctionType) -> dict[str, Any]:
+    """Return the variables of the running function that has defined *function*, which a quoted annotation may name."""
+    code = getattr(inspect.unwrap(function), "__code__", function.__code__)
+    frame = inspect.currentframe() if "<locals>" in code.co_qualname else None
+    while frame is not None:
+        if any(constant is code for constant in frame.f_code.co_consts):
+            return dict(frame.f_locals)
+        frame = frame.f_back
+    return {}
+
+
+def _evaluated(
+    annotations: Mapping[str, Any], names: dict[str, Any], snapshots: _Snapshots
+) -> dict[str, Any]:
+    """Return *annotations* without texts, which are looked up in *names*, and without aliases."""
+    holder = SimpleNamespace(__annotations__=dict(annotations))
+    hints = get_type_hints(holder, names, include_extras=True)
+    return {parameter: _without_alias(hint, snapshots) for parameter, hint in hints.items()}
+
+
+def _without_alias(hint: Any, snapshots: _Snapshots) -> Any:
+    """Return *hint* with the value of `type Count = …` in place of `Count`, unless it has a quantity already."""
+    inner, *marks = get_args(hint) if get_origin(hint) is Annotated else (hint,)
+    has_quantity = any(type(mark) in (Quantity, Like) for mark in marks)
+    # `typing_extensions` may have its own class of that name.
+    if type(inner).__name__ != "TypeAliasType" or has_quantity:
+        return hint
+    evaluator = _evaluator_of_alias(inner)
+    value = inner.__value__ if evaluator is None else _run(evaluator, snapshots)
+    value = _without_alias(value, snapshots)
+    return Annotated[value, *marks] if marks else value
+
+
+def _evaluator_of_alias(value: object) -> FunctionType | None:
+    """Return the evaluator of *value*, if a `type` statement has made it."""
+    if type(value) is TypeAliasType and isinstance(value.evaluate_value, FunctionType):
+        return value.evaluate_value
+    return None
+
+
+def _take_snapshots(annotate: FunctionType) -> _Snapshots:
+    """Return a snapshot for *annotate*, and for the evaluator of each alias that it can see."""
+    snapshots = {}
+    waiting = [annotate]
+    while waiting:
+        evaluator = waiting.pop()
+        if evaluator not in snapshots:
+            cells = tuple(map(_copy_of_cell, evaluator.__closure__ or ()))
+            snapshots[evaluator] = _Snapshot(dict(evaluator.__globals__), cells)
+            waiting += filter(None, map(_evaluator_of_alias, _visible_values(evaluator)))
+    return snapshots
+
+
+def _copy_of_cell(cell: CellType) -> CellType:
+    try:
+        return CellType(cell.cell_contents)
+    except ValueError:  # the variable is assigned further down, so the cell itself must show that
+        return cell
+
+
+def _visible_values(evaluator: FunctionType) -> Iterator[object]:
+    yield from list(evaluator.__globals__.values())
+    for cell in evaluator.__closure__ or ():
+        with suppress(ValueError):  # not assigned yet
+            yield cell.cell_contents
+
+
+def _run(evaluator: FunctionType, snapshots: _Snapshots) -> Any:
+    """Return the result of *evaluator*; the names in its snapshot, if it has one, have the values of then."""
+    if snapshot := snapshots.get(evaluator):
+        names = evaluator.__globals__ | snapshot.module_names
+        evaluator = FunctionType(evaluator.__code__, names, closure=snapshot.cells)
+    return evaluator(Format.VALUE)

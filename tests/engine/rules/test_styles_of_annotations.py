@@ -1,0 +1,240 @@
+"""A rule gives the same points in each style in which Python lets its author write annotations and imports."""
+
+import importlib
+import inspect
+import pickle
+import subprocess
+import sys
+from typing import get_type_hints
+
+import polars as pl
+import pytest
+
+import covenant_rules as cr
+from covenant_rules._engine.formula.tracer.bytecode import Survey
+from covenant_rules._engine.rules.surroundings import Surroundings
+
+TOP = """\
+from typing import Annotated
+from covenant_rules import Text
+from covenant_rules.plugin import Points, Quantity, Sector
+
+sector = Sector("own", vi="Riêng", en="Own")
+declare = sector.rule(vi="Mức", en="Level")
+RISING = ("thấp", "vừa", "cao")
+SCALES = {"order": RISING, "risk": RISING[::-1]}
+"""
+FUTURE = "from __future__ import annotations\n"
+LEVEL = 'Annotated[int, Quantity("level", names=levels)]'
+TYPES = f"""\
+from typing import Annotated
+from covenant_rules.plugin import Quantity
+
+levels = ("thấp", "vừa", "cao")
+Level = {LEVEL}
+"""
+
+
+def single(annotation, before="", after=""):
+    rule = f"@declare\ndef order(level: {annotation}, /) -> Points:\n    return 5 * level\n"
+    return f"{TOP}levels = RISING\n{before}\n{rule}{after}\n"
+
+
+def loop(annotation=LEVEL, *, result="Points", inside="pass", after="", in_function=False):
+    """Return a module whose loop declares `order`, and then `risk` with the levels reversed."""
+    body = f"""\
+for name, levels in SCALES.items():
+    {inside}
+    def rule(level: {annotation}, /) -> {result}:
+        return 5 * level
+    rule.__name__ = rule.__qualname__ = name
+    globals()[name] = declare(rule)
+{after}
+"""
+    if in_function:
+        body = "def declare_all():\n" + "".join(f"    {line}\n" for line in body.splitlines()) + "declare_all()\n"
+    return TOP + body
+
+
+FACTORY = f"""{TOP}
+def make(name, levels):
+    def rule(level: {LEVEL}, /) -> Points:
+        return 5 * level
+    rule.__name__ = rule.__qualname__ = name
+    return declare(rule)
+
+order, risk = (make(name, levels) for name, levels in SCALES.items())
+"""
+TITLED = LEVEL.replace(")]", '), Text(vi=TITLE, en="Level")]')
+LOOPS = {
+    "loop": {},
+    "loop, quoted": {"annotation": repr(LEVEL)},
+    "loop with an alias": {"annotation": "Level", "inside": f"type Level = {LEVEL}"},
+    "loop, result below": {"result": "Later", "after": "Later = Points"},
+    "loop, type below": {"annotation": LEVEL.replace("int", "Later"), "after": "Later = int"},
+    "loop, title below": {"annotation": TITLED, "after": "TITLE = 'Mức'"},
+    "loop with an alias, title below": {
+        "annotation": "Level",
+        "inside": f"type Level = {TITLED}",
+        "after": "TITLE = 'Mức'",
+    },
+}
+STYLES = {
+    "plain": single(LEVEL),
+    "__future__": FUTURE + single(LEVEL),
+    "quoted": single(repr(LEVEL)),
+    "type alias": single("Level", before=f"type Level = {LEVEL}"),
+    "type alias below": single("Level", after=f"type Level = {LEVEL}"),
+    "lazy import": single("Level", before="lazy from styled.types import Level"),
+    "lazy module": single("types.Level", before="lazy import styled.types as types"),
+    "lazy import, __future__": FUTURE + single("Level", before="lazy from styled.types import Level"),
+    "lazy import in a circle": single("Level", before="lazy from styled.circle import Level"),
+    "factory": FACTORY,
+    "factory, __future__": FUTURE + FACTORY,
+    "loop that changes a dict": loop(
+        LEVEL.replace("=levels", "=SCALES['order']"), after="SCALES['order'] = RISING[::-1]"
+    ),
+    "loop, __future__": FUTURE + loop(),
+    "loop, __future__, result below": FUTURE + loop(result="Later", after="Later = Points"),
+    **{name: loop(**parts) for name, parts in LOOPS.items()},
+    **{f"{name}, in a function": loop(**parts, in_function=True) for name, parts in LOOPS.items()},
+}
+POINTS = {"thấp": 0, "vừa": 5, "cao": 10}
+ROWS = [{"unit": f"u{points}", "1": level} for level, points in POINTS.items()]
+
+
+@pytest.fixture
+def imported(install):
+    """Return a function that makes the package `styled` of these modules, and imports it."""
+
+    def import_package(folder, source, **modules):
+        install("own", source, module="styled", points="[other]\n")
+        for name, text in modules.items():
+            (folder / "styled" / f"{name}.py").write_text(text, encoding="utf-8")
+        return importlib.import_module("styled")
+
+    yield import_package
+    for name in [name for name in sys.modules if name.startswith("styled.")]:
+        del sys.modules[name]
+
+
+@pytest.fixture(params=STYLES)
+def module(request, imported, tmp_path):
+    return imported(tmp_path, STYLES[request.param], types=TYPES, circle=f"from styled import order\n{TYPES}")
+
+
+def covenant_with(rule):
+    return cr.covenant_of("Year", [cr.Criterion("1", "Level", 10, rule=rule)])
+
+
+def test_each_style_gives_the_same_points_on_each_route(module):
+    covenant = covenant_with(module.order)
+    record = cr.record(cr.load(covenant, reports=ROWS))
+    verification = cr.verify(record, registry=cr.Registry.of(module.sector))
+
+    assert {level: module.order(level) for level in POINTS} == POINTS
+    assert {level: cr.evaluate(covenant, {"1": level}).points for level in POINTS} == POINTS
+    assert dict(cr.score(covenant, pl.DataFrame(ROWS)).table["unit", "total"].rows()) == {"u0": 0, "u5": 5, "u10": 10}
+    assert {result.card.unit: result.total for result in verification.standings} == {"u0": 0, "u5": 5, "u10": 10}
+    assert not verification.warnings
+
+
+WORKER = """
+import sys
+import covenant_rules as cr
+import styled
+
+bloc = cr.load(sys.argv[1], reports={rows!a}, registry=cr.Registry.of(styled.sector))
+print(*(cr.score(bloc)[unit].total for unit in ("u0", "u5", "u10")))
+"""
+
+
+@pytest.mark.slow
+def test_each_style_gives_the_same_points_in_a_worker(module, tmp_path):
+    file = tmp_path / "covenant.yaml"
+    file.write_text(cr.model.to_yaml(covenant_with(module.order)), encoding="utf-8")
+
+    printed = subprocess.check_output([sys.executable, "-c", WORKER.format(rows=ROWS), file], cwd=tmp_path, text=True)
+
+    assert printed.split() == ["0", "5", "10"]
+
+
+def test_tools_still_read_the_annotations_of_a_rule(module):
+    hints = get_type_hints(module.order, include_extras=True)
+
+    assert hints["level"].__metadata__[0].names == tuple(POINTS)
+    assert list(inspect.signature(module.order).parameters) == ["level"]
+
+
+@pytest.mark.slow
+def test_the_rule_of_a_script_with_an_alias_can_be_sent_by_value(tmp_path):
+    pytest.importorskip("pyspark")
+    script = tmp_path / "script.py"
+    send = "import sys; from pyspark import cloudpickle; sys.stdout.buffer.write(cloudpickle.dumps(order))"
+    script.write_text(STYLES["type alias"] + send, encoding="utf-8")
+
+    rule = pickle.loads(subprocess.check_output([sys.executable, script]))
+
+    assert rule("cao") == 10
+
+
+def test_a_name_that_is_never_defined_is_reported_when_the_rule_is_read(imported, tmp_path):
+    module = imported(tmp_path, single("Nowhere"))
+
+    with pytest.raises(cr.CovenantError, match=r"P126.*Nowhere"):
+        cr.Registry.of(module.sector)["own.order"]
+
+
+# Helpers and tables that come by `lazy import`.
+
+HELPERS = """\
+lazy from random import randint
+
+TABLE = {1: 0.1, 7: 0.3}
+
+def pairs(count): return int(count / 2)
+def listed(count): return 10 * TABLE.get(count, 0)
+def bonus(count): return 3 if (count > 5) is True else 0
+def lucky(count): return randint(3, 3)
+"""
+
+
+def counting(imports, result):
+    signature = 'rule(count: Annotated[int, Quantity("count", low=0, high=1000)], /) -> Points'
+    return f"{TOP}{imports}\n@declare\ndef {signature}:\n    return min(10, {result})\n"
+
+
+@pytest.mark.parametrize(
+    ("imports", "result"),
+    [
+        ("lazy from styled.helpers import pairs", "pairs(count)"),
+        ("lazy from styled.helpers import listed", "listed(count)"),
+        ("lazy from styled.helpers import bonus", "bonus(count)"),
+        ("lazy from styled.helpers import TABLE", "10 * TABLE.get(count, 0)"),
+        ("lazy import styled.helpers", "styled.helpers.pairs(count)"),
+        ("lazy from decimal import Decimal", "Decimal(count) // 2"),
+        ("lazy import no_such_package", "count // 2 if count >= 0 else no_such_package.points"),
+    ],
+)
+def test_a_lazily_imported_name_is_read_as_any_other(imports, result, imported, tmp_path):
+    module = imported(tmp_path, counting(imports=imports, result=result), helpers=HELPERS)
+
+    assert cr.Registry.of(module.sector)["own.rule"].points(count=7) == 3
+
+
+def test_a_lazily_imported_helper_is_watched_like_any_other(imported, tmp_path):
+    source = counting(imports="lazy from styled.helpers import listed", result="listed(count)")
+    surroundings = Surroundings.of(imported(tmp_path, source, helpers=HELPERS).rule)
+
+    assert not surroundings.may_have_changed()
+    sys.modules["styled.helpers"].TABLE[7] = 0.5
+    assert surroundings.may_have_changed()
+
+
+@pytest.mark.parametrize("result", ["helpers.lucky(count)", "helpers.randint(3, 3)"])
+def test_chance_does_not_hide_behind_a_lazy_import(result, imported, tmp_path):
+    source = counting(imports="import styled.helpers as helpers", result=result)
+
+    hazards = Survey.of(imported(tmp_path, source, helpers=HELPERS).rule).hazards
+
+    assert [hazard.code for hazard in hazards] == ["P169"]
