@@ -155,5 +155,5 @@ def test_a_linked_group_is_named_by_its_title_and_not_by_the_body_of_another(hea
 
     told = " ".join(grounds.obstacle(reason).en for reason in grounds.reasons(verdict))
 
-    assert "“Heads of a body rated good”" in told
+    assert "“Heads of a body rated good (rated no higher than the body)”" in told
     assert "Phòng K" not in told
