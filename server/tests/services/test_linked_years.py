@@ -247,3 +247,36 @@ def test_a_refused_removal_of_the_only_link_says_why(board):
 
     assert page.main.xpath(".//*[@role='alert']")
     assert page.main.xpath(".//input[@type='checkbox']/@name") == boxes
+
+
+@pytest.fixture
+def province(board):
+    """A province whose only bloc has recorded a violation of its leader."""
+    bloc = score_bloc(board, "Khối 1", 100, {"Văn phòng": 80, "Sở A": 75})
+    board.change("setup/awards", {"name": "Giấy khen", "clean_record": "on"})
+    board.submit("facts", {"violations-unit": "van-phong", "violations-kind": "Kỷ luật"})
+    publish(board, bloc)
+    province = board.open_year("Toàn tỉnh", starter="toan-tinh")
+    board.change("setup/links/blocs", {"bloc:khoi-1": "on"})
+    return province
+
+
+def test_a_provinces_new_award_passes_over_a_violation_in_a_bloc(board, province):
+    board.change("setup/awards", {"name": "Cờ"})
+
+    assert province.awards() == {"so-a": "co"}
+    page = board.get("facts").text
+    assert "Vi phạm (1)" in page
+    assert "Văn phòng: Kỷ luật · “Khối 1" in page
+    assert "dù có vi phạm" not in board.get().text
+
+
+def test_a_province_is_warned_of_a_winner_with_a_violation(board, province):
+    board.change("setup/awards", {"name": "Cờ", "clean_record": None})
+
+    assert province.awards() == {"van-phong": "co"}
+    assert "Văn phòng sẽ được “Cờ”, dù có vi phạm “Kỷ luật” đã ghi ở “Khối 1" in board.get().text
+
+
+def test_the_board_counts_the_units_of_a_province_once(board, province):
+    assert "Khối đã công bố1 / 1 Phiếu đã nộp2 / 2" in board.get("/board").text

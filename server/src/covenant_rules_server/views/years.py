@@ -58,6 +58,7 @@ class BlocRow:
     leaders: list[dict[str, Any]] = field(factory=list)
     outdated: list[str] = field(factory=list)
     problem: str = ""
+    is_province: bool = False
 
     @property
     def is_published(self) -> bool:
@@ -226,7 +227,8 @@ def _own_year(access: Access, year: Year) -> tuple[Round, Prompt | None]:
 
 
 def _totals(rows: list[BlocRow]) -> dict[str, int]:
-    """Return the sums over all blocs, each in the round that it is in."""
+    """Return the sums over all blocs, each in the round that it is in. A province has the same units again."""
+    rows = [row for row in rows if not row.is_province]
     forms = [(status, count) for row in rows for status, count in row.counts]
     return {
         "blocs": len(rows),
@@ -249,7 +251,9 @@ def _bloc_row(access: Access, year: Year) -> BlocRow:
     summary = results.summary_of(publication) if publication else []
     counts = [(status, statuses.count(status)) for status in Status if status in statuses]
     leaders = [row for row in summary if row["rank"] == 1 or row["awards"]]
-    return BlocRow(current, access, counts, late, publication, leaders, outdated_titles(year, publication))
+    outdated = outdated_titles(year, publication)
+    is_province = bool(Snapshot.of(current).rules.bloc.links.member_blocs)
+    return BlocRow(current, access, counts, late, publication, leaders, outdated, is_province=is_province)
 
 
 def _late_rounds(access: Access, year: Year) -> list[tuple[Round, int, list[str]]]:
