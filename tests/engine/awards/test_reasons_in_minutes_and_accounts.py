@@ -68,7 +68,10 @@ def test_the_flags_winner_is_no_loser_of_a_lesser_award(second):
     policy += classes(f"quota: {quota(1)}")
 
     assert minutes(policy) == ["Flag: a", "Letter: b"]
-    assert concluded(UNITS, policy).why("a", paper="account", language="en") == "Proposed for: Flag."
+    assert concluded(UNITS, policy).why("a", paper="account", language="en").splitlines() == [
+        "The class “Best” is for whoever has a total of 90 points or more.",
+        "Proposed for: Flag.",
+    ]
 
 
 def test_a_leader_with_a_lesser_award_is_told_why_it_has_no_flag():
