@@ -208,6 +208,31 @@ def test_next_year_has_the_rounds_of_the_quarters():
     assert Round.objects.filter(year__previous=office.year, period__startswith="q").count() == 4
 
 
+def test_next_year_begins_with_the_classes_that_the_head_set_last():
+    office = Office(TWO, rhythm="q", classes=class_rows(percent=""))
+    office.close("q1", TWO)
+    office.at().change("setup/classes", {"period-least-0": "96"})
+
+    assert "nay áp dụng cho cả: Quý I." in office.at().submit("setup", having="next-year").text
+
+    office.year = office.year.successors.get()
+    office.fill("q1", TWO)
+    assert office.today("q1") == {"an": (95, "B"), "binh": (80, "B")}
+
+
+def test_a_unit_that_is_merged_away_has_no_class_in_the_published_year():
+    office = Office(TWO, rhythm="q", classes=class_rows("", percent="") | {"copy": "on"})
+    office.close("q1", TWO)
+    office.at().change("setup/units/binh/merger", {"former:an": "on", "counts_from": "q2"})
+    for quarter in ("q2", "q3", "q4"):
+        office.close(quarter, {"binh": 80})
+
+    office.close("")
+
+    assert office.published("q1")["an"] == (95, "A")
+    assert office.published() == {"an": (95, None), "binh": (80, "B")}
+
+
 def test_a_low_class_that_is_added_later_counts_as_below():
     classes = class_rows("", percent="", top="80") | {"copy": "on", "most-0": "0", "below-0": "1"}
     office = Office(TWO, rhythm="q", classes=classes)

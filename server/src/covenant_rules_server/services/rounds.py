@@ -9,6 +9,7 @@ from covenant_rules_server.state.rules import Rules
 from covenant_rules_server.state.targets import asks_for_targets
 
 POSITIONS: dict[str, int] = {Round.Kind.TARGETS: 0, Round.Kind.MIDYEAR: 1, Round.Kind.FINAL: 10_000}
+FIRST_PERIOD_POSITION = 2  # 0 and 1 are those of `POSITIONS`
 
 
 def possible_rounds(rules: Rules) -> list[Round.Kind]:
@@ -26,9 +27,9 @@ def add_rounds(year: Year, rules: Rules, kinds: Iterable[str]) -> None:
             due = covenant.registration_due if kind == Round.Kind.TARGETS else None
             year.rounds.get_or_create(kind=kind, defaults={"position": POSITIONS[kind], "due": due})
             continue
-        # Each period gets a round, as a part of the year-end. Positions 0 and 1 are those of `POSITIONS`.
+        # Each period gets a round, as a part of the year-end.
         final = year.final_round()
-        for position, period in enumerate(covenant.periods, start=2):
+        for position, period in enumerate(covenant.periods, start=FIRST_PERIOD_POSITION):
             titles = {"title": period.title.vi, "english_title": period.title.en}
             fields = {**titles, "position": position, "opens": period.valid.first, "part_of": final}
             year.rounds.get_or_create(kind=kind, period=period.id, defaults=fields)
@@ -36,15 +37,24 @@ def add_rounds(year: Year, rules: Rules, kinds: Iterable[str]) -> None:
 
 
 def match_quarters(year: Year, rules: Rules) -> None:
-    """Give each quarter or half-year that has classes a round after its last month. An unused one without them goes."""
+    """Give each quarter or half-year that has classes a round after its last month. An unused one without them goes.
+
+    The rounds are put in the order of the periods, since a stored year may have them as they were listed.
+    """
     period_ids = rules.bloc.covenant.period_ids
     months = {round_.period: round_ for round_ in year.rounds.filter(kind=Round.Kind.PERIOD, period__in=period_ids)}
+    for position, period in enumerate(period_ids, start=FIRST_PERIOD_POSITION):
+        if period in months and months[period].position != position:
+            months[period].position = position
+            months[period].save(update_fields=["position"])
     quarters = [term for term in rules.terms if len(term.periods) > 1 and months.keys() >= set(term.periods)]
     for term in quarters:
         last_month = months[term.periods[-1]]
         titles = {"title": term.title.vi, "english_title": term.title.en}
         fields = {**titles, "position": last_month.position, "part_of": last_month.part_of}
-        year.rounds.get_or_create(kind=Round.Kind.PERIOD, period=term.name, defaults=fields)
+        year.rounds.update_or_create(
+            kind=Round.Kind.PERIOD, period=term.name, defaults={"position": last_month.position}, create_defaults=fields
+        )
     in_use = [*months, *(term.name for term in quarters)]
     for round_ in year.rounds.filter(kind=Round.Kind.PERIOD).exclude(period__in=in_use):
         if round_.is_removable:
