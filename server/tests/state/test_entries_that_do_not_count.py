@@ -82,7 +82,7 @@ def test_a_units_entry_for_the_year_does_not_pass_over_the_appraisers_points_for
     cards = [results.scorecard(Snapshot.of(form.sample.rounds[period]), "a") for period in ("t1", "")]
 
     assert [card.criteria["1.1"].points.exact for card in cards] == [30, (30 + 60) / 2]  # February stays exempt
-    assert (form.undecided(), form.undecided("t1")) == ((), ())
+    assert (form.undecided(), form.undecided("t1")) == (("not_applicable:1.1",), ())  # as any own exemption
 
 
 def test_a_new_edition_keeps_points_that_were_set_aside(database):

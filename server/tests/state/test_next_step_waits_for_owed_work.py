@@ -247,6 +247,8 @@ OWN_ENTRIES = [("points:2.1", "40"), ("points:2", "40"), ("not_applicable:2.1", 
 def test_the_head_is_asked_before_a_units_own_entry_is_approved_in_place_of_marks(database, kind, period, key, value):
     sample = with_own_entry(kind, in_period(key, period), value)
     sample.people["a"].at(sample.rounds[period]).fill("a", {in_period("rate", period): "90"}, then="hand-in")
+    if key.startswith("not_applicable"):  # no approval is possible until the appraiser has upheld it
+        sample.people["appraiser"].at(sample.rounds[period]).fill("a", {in_period(key, period): value}, "giữ nguyên")
     head = sample.people["head"].at(sample.rounds[period])
     asked = head.submit("", {"unit": "a"}, having="approve")
     assert "Tên-Anh: chờ điểm chấm chéo của Tên-Bình; Tên-Chi" in asked.text

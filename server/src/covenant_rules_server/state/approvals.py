@@ -54,9 +54,9 @@ def dump_total(total: cr.Interval | None) -> str:
 def moved_total(snapshot: Snapshot, approval: Signature) -> MovedTotal | None:
     """Return how a total differs from the approved one, as far as the reader of *snapshot* may know; else None."""
     moved = _compare_totals(snapshot.whole, approval)
-    if moved is None or not snapshot.hides_figures_for(approval.unit):
+    if moved is None or not (snapshot.sealed or snapshot.hides_figures_for(approval.unit)):
         return moved
-    # The real totals would give hidden drafts away. So the reader learns only that the total has moved,
+    # The real totals would give hidden drafts or marks away. So the reader learns only that the total has moved,
     # and only if the figures that they may see have moved it.
     visible_total_then = _total_then(_at_approval(snapshot, approval), approval.unit)
     if dump_total(visible_total_then) == dump_total(total_of(snapshot, approval.unit)):

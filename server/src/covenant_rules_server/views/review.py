@@ -58,6 +58,7 @@ def review(request: Request, unit: str) -> HttpResponse:
         "months": [(month, count) for month in request.round.parts.all() if (count := gaps_by_period[month.period])],
         "warnings": form_warnings(request.access, snapshot, unit),
         "is_six_months": snapshot.is_six_months,
+        "seals_marks": snapshot.seals_marks_of(unit),
         "gap_count": gaps_by_period.total(),
     }
     if request.round.kind != Round.Kind.TARGETS and not withholds_points(snapshot, unit):  # targets earn no points
