@@ -71,6 +71,53 @@ def test_only_an_edited_file_is_moved_aside(command, name, capsys):
     assert "W635" in capsys.readouterr().err
 
 
+@pytest.fixture
+def halves():
+    """A year of two periods and two stages, in the folder `bloc`."""
+    periods = "periods: [{id: h1, title: H1}, {id: h2, title: H2}]\n"
+    Path("bloc/covenant.yaml").write_text(COVENANT % MILLIONS + periods, encoding="utf-8")
+    Path("bloc/reports.csv").write_text("unit,stage,m@h1,m@h2\na,self,80,60\na,final,70,50\n", encoding="utf-8")
+
+
+@pytest.mark.usefixtures("halves")
+@pytest.mark.parametrize(
+    ("first", "second"), [("--period h1", "--period h2"), ("--period h1", ""), ("--stage self", "")]
+)
+@pytest.mark.parametrize(
+    ("command", "name"),
+    [
+        ("papers bloc --only bien-ban --replace --out out", "out/bien-ban.docx"),
+        ("papers bloc --only xep-hang --replace --out out", "out/xep-hang.xlsx"),
+        ("explain bloc --unit a --out a.docx", "a.docx"),
+    ],
+)
+def test_an_unedited_paper_of_another_period_or_stage_is_moved_aside(command, name, first, second):
+    assert run(f"{command} {first}".split()) == 0
+    earlier = Path(name).read_bytes()
+
+    assert run(f"{command} {second}".split()) == 0
+
+    assert kept() == {Path(name).name: earlier}
+    assert Path(name).read_bytes() != earlier
+
+
+@pytest.mark.usefixtures("halves")
+def test_the_covenant_to_sign_is_the_same_at_every_stage():
+    command = "papers bloc --only giao-uoc --out out --stage"
+
+    assert [run(f"{command} {stage}".split()) for stage in ("self", "final")] == [0, 0]
+
+
+def test_a_paper_that_does_not_name_its_period_is_moved_aside():
+    """Releases up to 0.26.0 wrote such papers."""
+    earlier = default_template("bien-ban", "vi")
+    Path("bien-ban.docx").write_bytes(earlier)
+
+    assert run(["papers", "bloc", "--only", "bien-ban", "--replace", "--out", "."]) == 0
+
+    assert kept() == {"bien-ban.docx": earlier}
+
+
 @pytest.mark.parametrize("has_links", [True, False])
 def test_write_form_keeps_what_it_replaces(bloc, caplog, monkeypatch, has_links):
     if not has_links:

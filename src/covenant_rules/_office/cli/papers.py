@@ -96,7 +96,7 @@ def papers_command(  # noqa: PLR0913  (each is an option of the command)
     templates
         A folder of the office's own Word templates.
     replace
-        Replace files that are already there; edited ones are moved to ban-cu.
+        Replace files that are already there; edited ones, and those of another period or stage, are moved to ban-cu.
     """
     # The command shows the warnings itself, in its own language.
     logging.getLogger(paper_writers.__module__).addHandler(logging.NullHandler())

@@ -40,8 +40,12 @@ _ALLOWED = (
 )  # fmt: skip
 
 
-def fill_template(template: bytes, name: str, values: Mapping[str, object]) -> bytes:
+def fill_template(
+    template: bytes, name: str, values: Mapping[str, object], occasion: str = ""
+) -> bytes:
     """Return the Word file that *template* gives with *values*, which are text, lists and dicts.
+
+    An *occasion* becomes its keywords, so that the paper of another period does not simply replace it.
 
     Raises:
         ReportError: the template, which readers know as *name*, is no Word file or has a wrong field.
@@ -61,6 +65,8 @@ def fill_template(template: bytes, name: str, values: Mapping[str, object]) -> b
         raise ReportError(problem) from error
     # Word sets this date when it saves, so a fixed one tells a fresh paper from one that somebody edited.
     document.docx.core_properties.modified = DAY_ZERO
+    if occasion:
+        document.docx.core_properties.keywords = occasion
     stream = BytesIO()
     document.save(stream)
     return reproducible_zip(stream.getvalue())

@@ -32,6 +32,7 @@ from covenant_rules._explain.rules.methods import Method, span_text
 from covenant_rules._load.links.movements import began_before, is_running
 from covenant_rules._load.office import BLANK_OFFICE, Body, Member, Office
 from covenant_rules._load.year_files import AWARDS
+from covenant_rules._office.backups import occasion_of
 from covenant_rules._office.docx.notices import Notices
 from covenant_rules._office.docx.tables import MAX_KEPT_TOGETHER, Row, signature_grid, table
 from covenant_rules._office.docx.template_builder import default_template
@@ -534,7 +535,9 @@ class Year:
         # On the paper of one unit or person, the footer names them, so that the signed page says whose it is.
         if "name" in values:
             values["receipt"] = f"{values['name']}. {values['receipt']}"
-        return fill_template(data, name, values)
+        # The covenant to sign holds no results, and is the same at every stage.
+        occasion = "" if template == "giao-uoc" else occasion_of(self.standings)
+        return fill_template(data, name, values, occasion)
 
     @cached_property
     def _common_values(self) -> dict[str, object]:

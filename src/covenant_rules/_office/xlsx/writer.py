@@ -65,7 +65,7 @@ FORMATS: Mapping[str, Mapping[str, Any]] = {
 class Book:
     """A workbook that is being written; nothing written to it can become a formula or a link."""
 
-    def __init__(self, title: str) -> None:
+    def __init__(self, title: str, occasion: str = "") -> None:
         options = {
             "in_memory": True,
             "strings_to_formulas": False,
@@ -75,7 +75,9 @@ class Book:
         }
         self.stream = BytesIO()
         self.workbook = Workbook(self.stream, options)
-        self.workbook.set_properties({"title": title, "created": DAY_ZERO})
+        # Results name their period and stage, so that those of another one do not simply replace them.
+        keywords = {"keywords": occasion} if occasion else {}
+        self.workbook.set_properties({"title": title, "created": DAY_ZERO} | keywords)
         self.formats: dict[tuple[str, str], Format] = {}
         self.taken_names = {"history"}  # of sheets; Excel keeps this one for itself
 
