@@ -5,6 +5,7 @@ import pytest
 from covenant_rules_server.models import Publication
 from covenant_rules_server.state.progress import progress_of_all
 
+from ..decree import month_of_work, open_agency
 from ..monthly import Office, class_rows
 from ..people import ANSWERS, account, upload
 
@@ -66,6 +67,25 @@ def test_months_count_as_published_within_their_quarters():
         assert "/results/" in office.head.at(quarter).publish().url
 
     assert statuses(office) == ["appraised"]
+
+
+def test_under_the_decree_a_short_year_needs_no_form_and_the_page_says_who_gets_no_class():
+    head, agency = open_agency(leaders="")
+    for person in ("an", "binh"):
+        head.change(f"setup/units/{person}", {"first": "2025-12-01"})
+    head.post("setup/confirm", {"no-head": ""})
+    head.at(agency.year.rounds.get(period="t12"))
+    for person in ("an", "binh"):
+        head.submit(f"units/{person}", month_of_work(12, 10), having="seen")
+    head.approve("an", "binh")
+    head.publish()
+    assert agency.statuses() == ["appraised"] * 2  # nobody was there in the months that are not published
+
+    head.at(agency.round).submit("", {"appraised": ""}, having="approve")
+    page = head.submit("", having="publish")
+    assert "Chưa công bố, vì những tên nêu trên sẽ không có xếp loại" in page.text
+    (link,) = page.main.xpath(".//section[@id='publish']//a[contains(., 'ốm đau, thai sản')]/@href")
+    assert link.endswith("facts?section=groups")
 
 
 def test_the_units_of_a_province_are_neither_invited_nor_waited_for():
