@@ -7,9 +7,11 @@ import pytest
 import yaml
 
 from covenant_rules_server.models import Year
+from covenant_rules_server.state import results
 from covenant_rules_server.state.snapshots import Snapshot
 
 from .. import drawn_tables
+from ..decree import month_of_work, open_agency
 from ..drawn_tables import FILES, POSTS, TESTED
 from ..monthly import CHANGED, Office
 from ..people import upload
@@ -146,6 +148,69 @@ def test_a_proposal_says_that_a_condition_is_tested_apart(office):
 
     (veto,) = office.snapshot().rules.definition("awards")["vetoes"]
     assert veto["when"] == [{"any": [{"points": {"of": name, "is": "< 50"}} for name in ("2a", "3")]}]
+
+
+def test_one_upload_gives_a_year_with_2b_the_offices_numbers(office):
+    """Releases up to 0.26.0 gave the letter to the new criterion."""
+    covenant = office.snapshot().rules.definition("covenant")
+    criteria = covenant["contents"][0]["criteria"]
+    for old, points in zip(list(criteria), (40, 60), strict=True):
+        old["valid"] = {"to": "2025-01-31"}
+        copy = {"id": f"{old['id']}b", "title": old["title"], "points": points, "graded": 1}
+        criteria.append(copy | {"valid": {"from": "2025-02-01"}})
+    office.head.change("setup/texts", {"covenant": yaml.safe_dump(covenant)})
+    office.close("t2", JANUARY, keys=("1b", "2b"), first=40)
+
+    apply(office, upload_table(office, "1;Ý thức;40", "2;Nhiệm vụ;60"))
+
+    assert table_in(office.snapshot().rules, "t3") == [("1", "Ý thức", 40), ("2", "Nhiệm vụ", 60)]
+    assert office.today("t2") == office.published("t2")
+    assert_january_stays(office)
+
+
+def test_a_rule_changes_twice_on_its_page(office):
+    office.head.change("setup/criteria/1", {"way": "declining", "each": "2"})
+    office.at("t2").fill("an", {"count-1@t2": "3", "2@t2": "70"}, "theo sổ")
+    office.at("t3").fill("an", {"count-1@t3": "3", "2@t3": "70"}, "theo sổ")
+
+    apply(office, office.at().submit("setup/criteria/1", {"way": "rising", "each": "5"}), {"counts_from": "t3"})
+    office.head.change("setup/criteria/1", {"way": "declining", "each": "1", "counts_from": "t3"})
+
+    assert office.today("t2")["an"][0] == 30 - 3 * 2 + 70
+    assert [title for _id, title, _points in table_in(office.snapshot().rules, "t3")] == ["Ý thức", "Nhiệm vụ"]
+    assert_january_stays(office)
+
+
+def test_marks_of_colleagues_pass_to_a_changed_criterion(office):
+    office.head.change("setup/criteria/1", {"way": "crossed"})
+    office.at("t2").fill("an", {"cham-1-binh@t2": "20", "2@t2": "50"}, "theo sổ")
+    office.at("t3").fill("an", {"cham-1-binh@t3": "25", "2@t3": "50"}, "theo sổ")
+
+    office.at().submit("setup/criteria/1", {"points": "40"})
+    apply(office, office.head.submit("setup/criteria/2", {"points": "60"}), {"counts_from": "t3"})
+
+    assert (office.today("t2")["an"][0], office.today("t3")["an"][0]) == (70, 75)
+    assert_january_stays(office)
+
+
+@pytest.mark.slow
+def test_a_criterion_of_a_post_under_the_decree_changes_from_february():
+    head, agency = open_agency(leaders="")
+    for month in ("t1", "t2"):
+        for unit in ("an", "binh"):
+            head.at(agency.year.rounds.get(period=month)).submit(
+                f"units/{unit}", month_of_work(month[1], 9), having="seen"
+            )
+    january, february = (agency.year.rounds.get(period=month) for month in ("t1", "t2"))
+    head.at(january).approve("an", "binh")
+    summary = head.publish().url
+    before = results.scorecard(Snapshot.of(january), "an", "final").total
+
+    head.at(agency.round).change("setup/criteria/2.1", {"ceiling": "50"})
+
+    assert results.scorecard(Snapshot.of(january), "an", "final").total == before
+    assert results.scorecard(Snapshot.of(february), "an", "final").contents["2"].points.exact == 50
+    assert CHANGED not in head.get(summary).text
 
 
 class DrawnYear:

@@ -22,6 +22,7 @@ def definition(bloc: Bloc, *, last_table: bool = False) -> dict[str, Any]:
     Numbers and dates are text, as they were written; facts have ids in place of names.
     A year that draws on others has `links` too.
     If the table changes during the year, *last_table* gives that of the last period alone, without its dates.
+    The dates stay only if an ended criterion must stay too, because another is `like` it or a rule names it alone.
 
     >>> import covenant_rules as cr
     >>> parts = cr.definition(cr.load("specs/kien-giang/khoi-1/2017"))

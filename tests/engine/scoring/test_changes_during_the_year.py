@@ -148,6 +148,34 @@ def test_next_year_goes_on_with_the_last_table(is_named):
     assert cr.conclude(cr.score(new)).classes["lan"] == "passed"
 
 
+def numbered_table(**copy):
+    """Row 2 counted cases until March. Row 3 has ended too, unless row 4 is a *copy* of it."""
+    cases = {"rule": "core.declining", "with_": {"each": 1}, "from_": {"count": "late"}}
+    criteria = [
+        m.Criterion("2", "Late", 40, valid=OLD, **cases),
+        m.Criterion("3", "Work", 60, valid=OLD, graded=1),
+        m.Criterion("4", "Tasks", 100, valid=NEW, **(copy or {"graded": 1})),
+    ]
+    measures = {"late": m.Measure("Late files", "count", low=0, high=99)}
+    return cr.load(cr.covenant_of("Staff", criteria, measures=measures, **YEAR))
+
+
+def test_the_last_table_has_nothing_that_only_ended_criteria_use():
+    """The setting `decimals: 2` of its rounding does not name row 2."""
+    covenant = cr.definition(numbered_table(), last_table=True)["covenant"]
+
+    last = cr.load(covenant).covenant
+    assert covenant["rounding"]["decimals"] == "2"
+    assert [(each.id, each.valid) for each in last.criteria] == [("4", m.Dates())]
+    assert list(last.measures) == ["4"]
+
+
+def test_next_year_keeps_the_ended_original_of_a_copy():
+    last = cr.load(cr.next_year(numbered_table(like="3"), "2027")["covenant"]).covenant
+
+    assert [each.id for each in last.criteria] == ["3", "4"]
+
+
 def plain():
     return cr.covenant_of("Staff", [mark("work", 100)], **YEAR)
 
