@@ -387,6 +387,17 @@ def test_periods_come_from_the_header_and_are_never_guessed(load):
         load({"a.csv": as_csv(FIRST)}, periods=periods)
 
 
+def test_a_title_gives_the_period_unless_it_is_of_another_year(load):
+    terms = {"periods": [{"id": "q1", "title": "Quý I", "weight": 1}], "edition": "2026"}
+
+    def titled(year):
+        return {"a.csv": as_csv([[f"BẢNG CHẤM ĐIỂM QUÝ 1 NĂM {year}", "", "", ""], *FIRST])}
+
+    assert totals(load(titled(2026), **terms)) == {"a": 39.5}
+    with pytest.raises(cr.CovenantError, match="E621"):
+        load(titled(2025), **terms)
+
+
 @pytest.mark.slow
 @pytest.mark.parametrize(("name", "total"), [("lam-dong.docx", "60.5"), ("da-nang.xlsx", "102")])
 def test_a_real_table_scores_itself(name, total):

@@ -1,6 +1,7 @@
 """The ways in which offices write a month or a quarter, and the lines that only look like the table's period."""
 
 from datetime import date, datetime
+from pathlib import Path
 
 import openpyxl
 import polars as pl
@@ -11,6 +12,7 @@ import covenant_rules as cr
 from covenant_rules import model as m
 from covenant_rules._engine.model.periods import days_of_months
 
+SPECS = Path(__file__).parents[3] / "specs"
 HEADER = ["Họ và tên", "Điểm"]
 LAN = "Trần Thị Lan"
 MARK = [LAN, 80]
@@ -86,13 +88,20 @@ def test_a_cell_names_a_quarter(tmp_path, label, cell):
 
 @pytest.mark.parametrize(
     ("label", "cell"),
-    [("Tháng đánh giá", 3), ("Tháng/Năm", "03/2026"), ("Tháng", datetime.fromisoformat("2026-03-01"))],
+    [
+        ("Tháng đánh giá", 3),
+        ("Tháng/Năm", "03/2026"),
+        ("Tháng", "01/03/2026"),
+        ("Tháng", datetime.fromisoformat("2026-03-01")),
+    ],
 )
 def test_a_cell_names_a_month(tmp_path, label, cell):
     assert marks(workbook(tmp_path, [["Họ và tên", label, "Điểm"], [LAN, cell, 80]])) == {"t3": 80}
 
 
-@pytest.mark.parametrize("cell", ["3/2025", "3/26", "202603", date(2026, 3, 31), "2026-03-01 00:00:00+07:00", "Quý I"])
+@pytest.mark.parametrize(
+    "cell", ["3/2025", "03/01/2026", "3/26", "202603", date(2026, 3, 31), "2026-03-01 00:00:00+07:00", "Quý I"]
+)
 def test_what_is_no_month_of_the_year_is_refused(cell):
     assert refusal([{"unit": "lan", "period": cell, "diem": 80}]).code == "E617"
 
@@ -211,6 +220,11 @@ def test_a_title_of_another_year_is_refused_wherever_the_month_stands(tmp_path, 
     assert marks(workbook(tmp_path, [line.replace("2025", "2026"), *rows], sheet=sheet)) == {"t3": 80}
 
 
+def test_a_table_with_only_last_years_title_is_told_so(tmp_path):
+    with pytest.raises(cr.CovenantError, match="E621"):
+        marks(workbook(tmp_path, ["BẢNG TỔNG HỢP THÁNG 3 NĂM 2025", HEADER, MARK]))
+
+
 def test_a_year_with_a_refused_table_opens_with_its_figures(tmp_path):
     with pytest.raises(cr.CovenantError) as raised:
         marks(workbook(tmp_path, ["Tháng 3 năm 2025", HEADER, MARK], sheet="Tháng 3"))
@@ -251,6 +265,22 @@ def test_a_large_frame_is_checked_like_a_small_one():
     assert set(pl.DataFrame(cr.score(two_months, many_rows(2026)))["total"]) == {72}
     with pytest.raises(cr.CovenantError, match="E621"):
         cr.score(two_months, many_rows(2025))
+
+
+@pytest.mark.parametrize("as_frame", [False, True])
+def test_a_long_list_of_tasks_is_checked_in_every_row(as_frame):
+    staff = m.read(m.Covenant, cr.load(SPECS / "nghi-dinh-335/2026/cong-chuc/covenant.yaml"))
+    header = ["Họ và tên", "Tháng", "Năm", "Nhiệm vụ", "Hệ số", "Được giao", "Hoàn thành", "Sai sót", "Trễ hạn"]
+
+    def score(year_of_one):
+        rows = [[f"Người {number % 4}", 1, 2026, f"Việc {number}", 1, 2, 2, 0, 0] for number in range(6000)]
+        rows[3001][2] = year_of_one
+        tasks = pl.DataFrame(rows, schema=header, orient="row")
+        return cr.score(staff, tasks) if as_frame else cr.score(cr.load(staff, reports=tasks.write_csv().encode()))
+
+    assert len(score(2026)) == 4
+    with pytest.raises(cr.CovenantError, match="E621"):
+        score(2025)
 
 
 @pytest.mark.parametrize("count", [1, 3000])

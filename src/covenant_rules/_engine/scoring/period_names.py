@@ -38,6 +38,7 @@ _SPELLINGS = (
     rf"(?P<year>{YEAR}){_MARK}(?P<month>0[1-9]|1[0-2])",
     # Excel and pandas store a month as its first day, the latter at midnight.
     rf"(?P<year>{YEAR}){_MARK}(?P<month>0[1-9]|1[0-2]){_MARK}(?P<day>01)(?:[ t]00:00:00(?:\.0+)?)?",
+    rf"(?P<day>0?1){_MARK}{_MONTH}{_MARK}(?P<year>{YEAR})",  # that day in a CSV file of Excel
     rf"(?:qu[yi]|quarter|q)[ ._-]?{_QUARTER}{_AND_YEAR}",  # `Quý III/2026`
     rf"(?P<year>{YEAR})[ -]?q(?P<quarter>[1-4])",  # `2026Q3`, as pandas writes it
     rf"(?:0?6|sau) thang (?P<half>dau|cuoi)(?: nam)?{_AND_YEAR}",  # `6 tháng đầu năm 2026`

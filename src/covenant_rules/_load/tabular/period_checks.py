@@ -68,6 +68,8 @@ def caption_refusals(
     Two places that disagree matter only if some figure *needs_caption* for its period.
     """
     other_years = dict(doubts.other_years)
+    if not all(periods):  # some figures have no period, since their title is of another year
+        periods = [*periods, *other_years]
     if needs_caption and doubts.disagreement:
         first, second = doubts.disagreement
         yield diagnostic(TWO_PERIODS, location, first=first, second=second)
