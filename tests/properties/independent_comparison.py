@@ -16,6 +16,7 @@ import covenant_rules as cr
 NO_LIMITS = ("E232", "E343")  # the scorer does not work out whether a figure or a line has an upper limit
 IMPOSSIBLE_POINTS = "E522"
 BEYOND_A_MEETING = ("E543", "E544", "E583")  # the laws of acts judge these refusals of agreed points
+STRAY_FIGURE = "E584"
 PERCENT_OR_FRACTION = "E530"
 YEARS = 8  # reports for each covenant, which takes longer to read than to score
 YEARS_WITH_A_MEETING = (5, 6, 7)
@@ -104,6 +105,10 @@ def _foreseen_errors(units, reports):
             # A named figure keeps its limits all year, also where only a criterion of another period reads it.
             if "all_tables" in figures.report.sheet:
                 codes.update(("E650", "E651"))
+            # Units report every figure in every period, also where a part with dates, or a post, does not hold.
+            sheet = figures.report.sheet.get("all_tables", figures.report.sheet)
+            if "periods" in sheet and ("posts" in sheet or "'valid'" in str(sheet["contents"])):
+                codes.add(STRAY_FIGURE)
     return codes
 
 
