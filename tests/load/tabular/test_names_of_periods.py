@@ -128,6 +128,8 @@ def test_last_years_column_beside_this_years_is_not_scored(tmp_path):
         "(Tháng 3 năm 2026)",
         "Kỳ đánh giá: 03/2026",
         "Tháng: 3",
+        "Tháng: 3 Năm: 2026",
+        "BẢNG ĐIỂM TỔ 2 T3/2026",
     ],
 )
 def test_a_title_gives_the_month_in_excel_and_in_word(tmp_path, line):
@@ -162,6 +164,8 @@ def test_a_title_gives_the_month_in_excel_and_in_word(tmp_path, line):
         "Ban hành: 01/2025",
         "Cùng kỳ: Tháng 1 năm 2025",
         "Năm 2026",
+        "UBND PHƯỜNG 2 THÁNG 9",
+        "THI ĐUA CHÀO MỪNG CÁCH MẠNG THÁNG 8",
         ["Số", "02/2026"],
         [None, date(2026, 3, 1)],
     ],
@@ -208,6 +212,7 @@ WITH_MARCH = {
         "BẢNG TỔNG HỢP THÁNG 3 NĂM 2025 (Kèm theo Quyết định ngày 5 tháng 12 năm 2024)",
         "BẢNG TỔNG HỢP QUÝ I NĂM 2025",
         "Năm: 2025",
+        "KẾT QUẢ THU NỘP THÁNG 3 NĂM 2025",
     ],
 )
 def test_a_title_of_another_year_is_refused_wherever_the_month_stands(tmp_path, line, place):
@@ -249,6 +254,21 @@ def test_the_year_beside_a_month_must_be_its_own(tmp_path, periods, month, right
         assert list(marks(table(right), periods).values()) == [80]
         assert refusal(table(wrong), periods).code == "E621"
     assert "W614" not in {warning.code for warning in load(in_column(right), periods).warnings}
+
+
+@pytest.mark.parametrize("month", [9, 1])
+def test_a_title_may_give_the_school_year_of_its_month(tmp_path, month):
+    def titled(years):
+        return workbook(tmp_path, [f"BẢNG TỔNG HỢP THÁNG {month} NĂM HỌC {years}", HEADER, MARK], sheet=f"T{month}")
+
+    assert marks(titled("2026-2027"), SCHOOL) == {f"t{month}": 80}
+    assert refusal(titled("2025 - 2026"), SCHOOL).code == "E621"
+
+
+def test_the_years_of_birth_of_men_are_no_year_of_the_figures(tmp_path):
+    rows = [["Họ và tên", "Nam", "Nữ", "Điểm"], [LAN, 1990, None, 80]]
+
+    assert marks(workbook(tmp_path, rows, sheet="Tháng 3")) == {"t3": 80}
 
 
 def many_rows(year_of_one):
