@@ -3,6 +3,7 @@
 from datetime import date
 
 import pytest
+from tests.office.output.reading import word_text
 from tests.support.quarters import LEAVE, MONTHS, ONE_PLACE, QUARTERS, awards, classes, covenant, decided, ladder, rows
 
 import covenant_rules as cr
@@ -143,3 +144,12 @@ def test_a_former_unit_does_not_take_the_flag_where_its_bloc_takes_part():
     province = linked_to(merged(), m.Links(sources={"bloc": m.Source()}, units=["bloc"], figures=TOTALS))
 
     assert [given.unit for given in cr.conclude(cr.score(province)).awards] == ["north"]
+
+
+def test_the_covenant_to_sign_states_both_rules():
+    def signed(bloc):
+        return word_text(cr.papers(cr.score(bloc), language="en", warnings=[])["giao-uoc.docx"])
+
+    assert "in the group of the last period" in signed(teams({"east@q3..q4": EAST_WITH_HA}, [91] * 4))
+    assert "in the group of the last period" not in signed(teams({"east": EAST_WITH_HA}, [91] * 4))
+    assert "taken over in full gets no class or award" in signed(merged())

@@ -111,12 +111,7 @@ def test_a_column_without_ordinary_per_cents_is_refused_whole():
 
 
 @pytest.mark.parametrize(
-    ("plan", "columns"),
-    [
-        (100, {"rate": ["0,8%", "90"]}),
-        (100, {"rate": [0.8, 3.0]}),
-        (2, {"rate": [0.8, 0.6]}),
-    ],
+    ("plan", "columns"), [(100, {"rate": ["0,8%", "90"]}), (100, {"rate": [0.8, 3.0]}), (2, {"rate": [0.8, 0.6]})]
 )
 def test_a_small_rate_with_one_reading_is_scored(plan, columns):
     frame = pl.DataFrame({"unit": [AN, BINH], "thu": [0, 0], **columns})

@@ -6,6 +6,7 @@ a quota of their own, so a lone newcomer would get a place with fewer points tha
 
 from __future__ import annotations
 
+from collections import defaultdict
 from collections.abc import Iterator, Mapping
 
 from covenant_rules._common.semantics import undone
@@ -29,12 +30,14 @@ def groups_of_last_period(
     grouped = {who for name in dividing for who in policy.year.groups[name]}
     grouped.update(_possible_linked_members(standings.bloc.links, quota))
     evidence = evidence_of(standings.bloc, standings.stage)
+    ungrouped_by_last_period = defaultdict[str | None, set[str]](set)
     for who, unit in units.items():
-        if who in grouped:
-            continue
-        if worked := evidence.of(unit).participation.counted_periods:
-            groups = groups_by_period[worked[-1]]
-            yield from ((who, name) for name in dividing if who in groups.get(name, ()))
+        if who not in grouped and (worked := evidence.of(unit).participation.counted_periods):
+            ungrouped_by_last_period[worked[-1]].add(who)
+    for period, ungrouped in ungrouped_by_last_period.items():
+        for name in dividing:
+            members = dict.fromkeys(groups_by_period[period].get(name, ()))  # each once
+            yield from ((who, name) for who in members if who in ungrouped)
 
 
 def _possible_linked_members(links: Links, quota: Quota) -> Iterator[str]:

@@ -48,7 +48,7 @@ def how_terms_count(terms: PolicyTerms) -> Iterator[str]:
 
 
 def changed_groups(terms: PolicyTerms, names: Mapping[str, str]) -> Iterator[list[str]]:
-    """Yield a sentence for each list that a group has in some periods in place of the year's."""
+    """Yield a sentence for each list that a group has in some periods in place of the year's, and what follows."""
     policy = terms.policy
     titles = defaultdict[tuple[str, tuple[str, ...]], list[Text]](list)
     for term in policy.terms:
@@ -59,3 +59,6 @@ def changed_groups(terms: PolicyTerms, names: Mapping[str, str]) -> Iterator[lis
         listed = "; ".join(names[who] for who in members if who in names) or "—"
         title = policy.group_title(group)
         yield [terms.sentence("group_in_terms", Text.joined(", ", periods), title, listed)]
+    quotas = (rule.quota for rules in with_terms(policy) for rule in rules.decisions)
+    if titles and any(quota and quota.within == "group" for quota in quotas):
+        yield [terms.sentence("group_of_last_period")]
