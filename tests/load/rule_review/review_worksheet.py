@@ -39,6 +39,10 @@ class Workbook:
         """Type into the row of a criterion on the worksheet Review."""
         self._type(-1, "review.number", number, {f"review.{key}": text for key, text in cells.items()})
 
+    def confirm(self, *numbers):
+        for number in numbers:
+            self.review(number, state="Đã xác nhận")
+
     def criterion(self, number, below=0, **cells):
         """Type into the row of a criterion on the first worksheet, or into one *below* it."""
         self._type(0, "id", number, cells, below)
@@ -68,5 +72,5 @@ class Workbook:
 
     def refresh(self, language="vi"):
         texts = load_as_read(self.path, registry=CORE).texts.items()
-        parts = {name: python_values(parse_yaml(text, name).value) for name, text in texts}
+        parts = {name: python_values(parse_yaml(text, name).value) for name, text in texts if name.endswith(".yaml")}
         self.path.write_bytes(bloc_workbook(parts, CORE, language))

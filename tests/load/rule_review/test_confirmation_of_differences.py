@@ -2,6 +2,7 @@
 
 import json
 import re
+from fractions import Fraction
 
 import openpyxl
 import pytest
@@ -159,3 +160,43 @@ def test_an_earlier_workbook_keeps_the_confirmation_in_its_digest_and_is_still_t
 
     assert confirmed_rows(book) == ["1", "2"]
     assert doubted(book) == ["1"]
+
+
+def corrected(folder, words, clause):
+    """Correct an imported row of 10 points to a penalty, and confirm it."""
+    book = Workbook.imported(folder, [("Báo cáo", "10", words)])
+    book.review("1", correction=f"Start with 10 points. Ask “Số lần”: {clause}. The least is 0 points.")
+    book.confirm("1")
+    return book
+
+
+@pytest.mark.parametrize(
+    ("words", "clause", "points_at_four"),
+    [
+        ("Mỗi lần bị nhắc nhở mất 1 điểm", "for each case take 1 point", 6),
+        ("Thiếu mỗi tin, bài trừ 0,5 điểm", "for each case take 0.5 points", 8),
+        ("Đi muộn 0,005 điểm/lần", "for each case take 0.005 points", Fraction("9.98")),
+        ("Mỗi hai lần đi muộn trừ 1 điểm", "for each whole 2 above 0 take 1 point", 8),
+        ("Từ lần đi muộn thứ ba, mỗi lần trừ 1 điểm", "for each whole 1 above 2 take 1 point", 8),
+        ("Tính theo tỷ lệ hồ sơ quá hạn", "for each whole 1% above 0% take 0.1 points", Fraction("9.6")),
+    ],
+)
+def test_a_confirmed_correction_with_the_amounts_of_the_words_stands(words, clause, points_at_four, tmp_path):
+    book = corrected(tmp_path, words, clause)
+    bloc = book.load()
+
+    assert (doubted(book), bloc.covenant.nodes["1"].caution) == ([], None)
+    assert cr.evaluate(bloc, dict.fromkeys(bloc.covenant.measures, 4)).points == points_at_four
+
+
+@pytest.mark.parametrize(
+    "words",
+    [
+        "Mỗi lần chậm trừ 3 điểm",
+        "Mỗi lần chậm trừ 10 điểm",
+        "Mỗi lần chậm trừ 1 điểm, tối đa 4 điểm",
+        "Mỗi lần chậm trừ 20% số điểm",
+    ],
+)
+def test_a_confirmed_correction_with_other_amounts_is_still_doubted(words, tmp_path):
+    assert doubted(corrected(tmp_path, words, "for each case take 1 point")) == ["1"]

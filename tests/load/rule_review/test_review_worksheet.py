@@ -31,7 +31,10 @@ UNITS = {"covenant": "bang-diem", "units": [{"unit": "a", "title": "A"}]}
 @pytest.fixture(scope="module")
 def written(tmp_path_factory):
     folder = tmp_path_factory.mktemp("imported")
-    return Workbook.imported(folder, [LATE, BANDS, RANGES, GUESS, ("Họp", "5", "")])
+    book = Workbook.imported(folder, [LATE, BANDS, RANGES, GUESS, ("Họp", "5", "")])
+    book.confirm("1", "2")
+    book.refresh()
+    return book
 
 
 @pytest.fixture
@@ -61,7 +64,7 @@ def test_a_row_has_the_words_the_reading_examples_and_a_state(written):
     assert row["examples"] == "98%: 5 điểm\n97,99%: 3 điểm\n95%: 3 điểm\n94,99%: 0 điểm"
     assert written.shown("1")["examples"].endswith("3 trường hợp: 4 điểm")
     states = [written.shown(number)["state"].partition("\n")[0] for number in "135"]
-    assert states == ["Đã đọc", "Cần xác nhận", "Người chấm ghi điểm"]
+    assert states == ["Đã xác nhận", "Cần xác nhận", "Người chấm ghi điểm"]
     assert (open_rows(written), set(written.warnings())) == ("3, 4", {"W906"})
 
 
@@ -496,6 +499,7 @@ def test_a_ready_criterion_in_the_row_of_a_line_is_sent_to_its_criterion(tmp_pat
 def test_a_judged_row_is_added_as_the_manual_says(tmp_path, page):
     kind, rule = re.search(r"\(“(.*?)”\) \w+ 10 .*“(.*)”", (DOCS / page).read_text("utf-8")).groups()
     book = Workbook.imported(tmp_path, [LATE])
+    book.confirm("1")
     book.criterion("I", points=20)
     book.criterion("1", below=4, id="2", kind=kind, points=10, rule=rule, **{"title.vi": "Dân vận"})
 

@@ -5,10 +5,12 @@ from pathlib import Path
 
 import polars as pl
 import pytest
+from tests.load.rule_text.worded import confirmed
 from tests.office.drafting.tables import as_csv
 from tests.office.output.reading import word_text
 
 import covenant_rules as cr
+from covenant_rules._load.rule_text.typed import scored_criteria
 from covenant_rules._office.cli import run
 
 from .review_worksheet import Workbook
@@ -21,17 +23,13 @@ HEAD = ["STT", "Tiêu chí", "Điểm chuẩn", "Cách chấm"]
 TABLE = [HEAD, ["1", "Chế độ báo cáo", "10", CAP_UNDER_LIST], ["2", "Dự họp", "20", "Mỗi lần vắng trừ 2 điểm"]]
 FIGURES = {"1-1": 4, "1-2": 2, "2-1": 1}
 AS_READ = (10 - 4 * 1 - min(4, 2 * 2)) + (20 - 2)  # the cap reaches only the second clause
+TYPED_TOTAL = (10 - 4 * 1) + (20 - 1 * 2) + (10 - 2 * 2)
 ENTERED = {"points:1": 7, "2-1": 1}
 
 
 def imported(*further_rows):
-    return cr.import_table(as_csv([*TABLE, *further_rows])).definition()
-
-
-def confirmed(covenant):
-    for criterion in covenant["contents"][0]["criteria"]:
-        del criterion["review"]
-    return covenant
+    """Import `TABLE`, and confirm its second row."""
+    return confirmed(cr.import_table(as_csv([*TABLE, *further_rows])).definition(), "2")
 
 
 def rows(figures):
@@ -137,16 +135,16 @@ def test_commands_that_decide_refuse_and_the_others_mark_the_row(stored, tmp_pat
 
 def test_a_stored_workbook_is_confirmed_in_its_own_cell_and_gives_its_former_points(stored):
     before = cr.load(stored).covenant
-    assert before.unconfirmed == ("1",)
+    assert before.unconfirmed == ("1", "2")
     assert before.digest == "sha256:5134c87adb82c25bf832e9dd6f91ab6734e487083e7a3cf71b66f2fdd98566cf"
 
-    Workbook(stored / "covenant.xlsx").review("1", state="Confirmed")
+    Workbook(stored / "covenant.xlsx").confirm("1", "2")
     assert cr.score(cr.load(stored))["a"].total == AS_READ
 
 
 def test_an_edit_of_its_title_does_not_confirm_a_stored_row(stored):
     Workbook(stored / "covenant.xlsx").review("1", title="Báo cáo")
-    assert cr.load(stored).covenant.unconfirmed == ("1",)
+    assert cr.load(stored).covenant.unconfirmed == ("1", "2")
 
 
 def test_words_that_are_typed_on_the_worksheet_criteria_are_confirmed_on_review(tmp_path):
@@ -169,9 +167,9 @@ def test_a_stored_record_prints_as_it_was_decided_but_scores_no_new_figure():
         cr.evaluate(standings.bloc, FIGURES)
 
 
-def linked_to(source):
+def linked_to(source, **pinned):
     total = cr.Criterion("total", "Last year", 100, rule="core.percentage")
-    links = {"sources": {"before": {}}, "figures": {"total": {"from": "before", "take": "points"}}}
+    links = {"sources": {"before": pinned}, "figures": {"total": {"from": "before", "take": "points"}}}
     covenant = cr.covenant_of("Later", [total], covenant="later")
     units = {"covenant": "later", "units": [{"unit": "a", "title": "a"}]}
     return cr.load(covenant, registrations=units, links=links, sources={"before": source})
@@ -184,6 +182,89 @@ def test_only_a_row_that_was_once_called_settled_does_not_hold_up_a_later_year(s
     with pytest.raises(cr.SpecError, match="E984") as refusal:
         linked_to(cr.load(imported(), reports=rows(FIGURES)))
     assert refusal.value.bloc is not None  # the later year still opens
+
+
+@pytest.fixture
+def typed_in_an_earlier_release(tmp_path):
+    """Release 0.26.0 scored this folder: row 1 was typed on Review, row 2 on Criteria, and row 3 was imported."""
+    shutil.copyfile(STORED.with_name("typed-words-0.26.0.xlsx"), tmp_path / "covenant.xlsx")
+    (tmp_path / "reports.csv").write_text("unit,1-1,2-1,3-1\na,4,1,2\n", "utf-8")
+    return tmp_path
+
+
+def test_a_rule_that_was_typed_in_an_earlier_release_is_confirmed_and_gives_its_former_points(
+    typed_in_an_earlier_release,
+):
+    with pytest.raises(cr.SpecError, match=r"E984.*\(3\): 1, 2, 3\n"):
+        cr.score(cr.load(typed_in_an_earlier_release))
+
+    workbook = Workbook(typed_in_an_earlier_release / "covenant.xlsx")
+    workbook.refresh()
+    assert workbook.load().covenant.unconfirmed == ("1", "2", "3")
+    workbook.confirm("1", "2", "3")
+    assert cr.score(cr.load(typed_in_an_earlier_release))["a"].total == TYPED_TOTAL
+
+
+def test_it_keeps_the_hash_by_which_later_years_and_their_records_know_it(typed_in_an_earlier_release):
+    source = cr.load(typed_in_an_earlier_release)
+    later = linked_to(source, hash="sha256:43ab2ca860bcb9962f615049571c950e1e8fe064b2cfac20372f289515c72ad4")
+    assert cr.score(later)["a"].total == TYPED_TOTAL
+
+    record = STORED.with_name("linked-to-typed-words-0.26.0.json").read_bytes()
+    assert cr.verify(record, sources={"before": typed_in_an_earlier_release}).standings["a"].total == TYPED_TOTAL
+
+
+def test_a_rule_that_is_typed_into_a_new_workbook_holds_up_a_later_year(tmp_path):
+    workbook = Workbook.imported(tmp_path, [("Báo cáo", "10", "")])
+    workbook.review("1", correction="Mỗi lần chậm trừ 1 điểm")
+    with pytest.raises(cr.SpecError, match="E984"):
+        linked_to(cr.load(workbook.path, reports=rows({"1-1": 4})))
+
+
+def with_bands():
+    bands = [["Đạt ≥ 8,00", "30"], ["Đạt từ 6,50 đến 7,99", "20"], ["Đạt từ 5,00 đến 6,49", "10"]]
+    table = [
+        ["Nội dung", "Mức điểm"],
+        ["1. Học tập", ""],
+        ["- Đi học đầy đủ", "10"],
+        ["- Điểm trung bình:", ""],
+        *bands,
+    ]
+    return cr.import_table(as_csv([*table, ["2. Nội quy", ""], ["- Chấp hành nội quy", "60"]])).definition()
+
+
+def full_points(covenant, prefix="points:"):
+    return {f"{prefix}{criterion.id}": int(criterion.points) for criterion in cr.load(covenant).covenant.criteria}
+
+
+@pytest.mark.parametrize("prefix", ["", "points:"])
+@pytest.mark.parametrize("route", ROUTES)
+def test_bands_that_may_exclude_each_other_hold_up_entered_points(route, prefix, tmp_path):
+    figures = full_points(with_bands(), prefix)
+    (first_band,) = cr.load(with_bands()).covenant.unconfirmed
+    without_first_band = {name: value for name, value in figures.items() if name != prefix + first_band}
+
+    for entered in (figures, without_first_band):
+        with pytest.raises(cr.SpecError, match="E984"):
+            route(with_bands(), entered, tmp_path)
+    assert route(confirmed(with_bands()), figures, tmp_path) == 10 + 30 + 20 + 10 + 60
+
+
+def test_such_bands_do_not_hold_up_the_points_of_their_whole_content():
+    assert cr.evaluate(cr.load(with_bands()), {"points:1": 40, "points:2": 60}).points == 100
+
+
+def test_such_bands_hold_up_a_later_year_unless_an_earlier_release_added_them_up():
+    reports = rows(dict.fromkeys(full_points(with_bands()), 10))
+    with pytest.raises(cr.SpecError, match="E984"):
+        linked_to(cr.load(with_bands(), reports=reports))
+
+    stored = with_bands()
+    (doubt,) = (one["review"]["open"] for one in scored_criteria(stored["contents"]) if "review" in one)
+    doubt["vi"] = doubt["vi"].partition("; chưa xác nhận thì")[0]  # as 0.26.0 worded it
+    with pytest.raises(cr.SpecError, match="E984"):
+        cr.score(cr.load(stored, reports=reports))
+    assert cr.score(linked_to(cr.load(stored, reports=reports)))["a"].total == 50
 
 
 def test_examples_show_each_count_alone_and_all_together():

@@ -51,17 +51,15 @@ READ = {
     "Tỷ lệ từ 0,8% trở lên: 10 điểm; dưới 0,8%: 5 điểm": {"0,8%": 10, "0,79%": 5},
     "Tỷ lệ ≥ 0,9%: điểm tối đa; tỷ lệ < 0,9%: Điểm = Tỷ lệ/0,9% * điểm tối đa": {"0,9%": 10, "0,45%": 5},
 }
-ONE_QUESTION_TO_CONFIRM = ("Đúng giờ (+10đ); vi phạm (-4đ)", "Mỗi lần vi phạm bị trừ 20% số điểm, tối đa 3 lần")
 
 
 @pytest.mark.parametrize("text", READ)
-def test_a_rule_is_read_and_only_its_shape_is_asked_about(text):
+def test_a_rule_is_read_without_a_doubt(text):
     result = imported("10", text)
     answers = [answer if isinstance(answer, tuple) else (answer,) for answer in READ[text]]
 
     assert totals(result.definition(), answers) == [*map(Fraction, READ[text].values())]
-    assert len(result.definition()["measures"]) > 1 or is_listed(result) == (text in ONE_QUESTION_TO_CONFIRM)
-    assert sum(len(row.questions) for row in result.rows) <= 1
+    assert not is_listed(result)
     assert [row.rule for row in result.rows if row.rule] == ["read"]
 
 
@@ -141,7 +139,7 @@ def test_a_cap_in_the_last_row_is_listed():
 
 
 def test_a_rule_that_does_not_load_is_left_to_a_person(monkeypatch):
-    monkeypatch.setattr(Writer, "count", lambda *_: "no-such-measure")
+    monkeypatch.setattr(Writer, "count", lambda *_, **__: "no-such-measure")
     result = imported("10", "Mỗi lần chậm trừ 1 điểm")
 
     assert result.perfect_total == 10
@@ -266,8 +264,9 @@ def test_a_penalty_belongs_to_the_part_in_its_line():
         "- Giữ sổ được 4 điểm. Làm mất trừ 8 điểm.\n- Giữ kho được 6 điểm.",
     ],
 )
-def test_a_penalty_that_may_be_for_all_parts_is_listed(text):
-    assert "several parts" in questions_of(imported("10", text))
+def test_a_penalty_that_may_be_for_all_parts_is_shown_in_full(text):
+    bloc = cr.load(imported("10", text).definition())
+    assert (bloc.covenant.unconfirmed, cr.summarise_rules(bloc)) == (("1",), {})
 
 
 WRAPPED = "TT|Nội dung|Điểm chuẩn|Điểm đạt\n1|Chăm sóc cây¶xanh ven đường|6|5\n2|Dự họp¶giao ban|4|4"
@@ -316,7 +315,7 @@ def test_one_unread_row_leaves_the_other_penalties_of_a_list_applied():
     result = cr.import_table(as_csv(rows_of(table)))
 
     assert totals(result.definition(), [(20, 2, 1, 0), (20, 0, 1, 4)]) == [13, 13]
-    assert [row.row for row in result.rows if row.questions] == ["5", "7"]
+    assert [row.row for row in result.rows if row.questions] == ["7"]
 
 
 def test_a_rate_that_may_pass_the_whole_is_asked_about_and_is_better_when_higher():

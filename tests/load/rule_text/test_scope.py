@@ -8,7 +8,7 @@ from hypothesis import given
 from hypothesis import strategies as st
 from tests.load.rule_review.review_worksheet import Workbook
 from tests.load.rule_text.drawn_rules import CORE
-from tests.load.rule_text.worded import imported, is_listed, totals
+from tests.load.rule_text.worded import imported, totals
 
 import covenant_rules as cr
 from covenant_rules._load.rule_review.fingerprints import fingerprint
@@ -70,7 +70,7 @@ def test_a_sentence_gives_the_rule_that_it_was_drawn_from(sentence):
     answers = [counts[: len(sentence.amounts)] for counts in ((0, 2, 0), (9, 0, 0), (0, 9, 9), (1, 1, 2), (9, 9, 9))]
 
     assert totals(draft.definition(), answers) == [*map(sentence.points, answers)]
-    assert is_listed(draft)
+    assert cr.load(draft.definition()).covenant.unconfirmed == ("1",)
     assert "W905" not in {warning.code for warning in cr.load(draft.covenant.encode()).warnings}
 
 

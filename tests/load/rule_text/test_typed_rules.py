@@ -59,7 +59,7 @@ def test_without_the_review_a_typed_rule_is_the_wording_as_in_earlier_releases(t
     book.save(path)
 
     assert cr.load(path).covenant.nodes["1"].wording == BANDS
-    assert codes(path.parent) == set()
+    assert codes(path.parent) == {"W906"}
 
 
 @pytest.mark.slow

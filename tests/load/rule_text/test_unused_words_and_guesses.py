@@ -19,7 +19,6 @@ GUESSES = {
     "Lỗi nhẹ trừ 2 điểm; hoặc lỗi nặng trừ 5 điểm": "hoặc",
     "Chỉ chọn một mức: vụ nhỏ trừ 1 điểm; vụ lớn trừ 5 điểm": "một mức",
     "Chậm từ 3 ngày trừ 1 điểm; chậm từ 9 ngày trừ 2 điểm (cộng dồn)": "cộng dồn",
-    "Nộp chậm trừ 2 điểm; không nộp trừ 5 điểm": "add up",
     "Lỗi nhẹ trừ 2 điểm. Lỗi nặng trừ 5 điểm. Lấy mức cao hơn": "cao hơn",
     "Mỗi lỗi trừ 1 điểm (chỉ trừ lần đầu)": "lần đầu",
     "Chậm quá ba ngày trừ 1 điểm": "quá ba",

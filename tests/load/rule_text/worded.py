@@ -9,6 +9,7 @@ from tests.office.drafting.tables import as_csv
 
 import covenant_rules as cr
 from covenant_rules._engine.scoring.unconfirmed import as_if_confirmed
+from covenant_rules._load.rule_text.typed import scored_criteria
 from covenant_rules._office.drafting.draft import Draft
 
 TITLE = "Giải quyết hồ sơ"
@@ -25,6 +26,14 @@ def imported(points: str, text: str, place: str = "method", section: str = "Chuy
     else:
         rows = [["1", TITLE, points, text]]
     return cr.import_table(as_csv([head, ["I", section], *rows]))
+
+
+def confirmed(covenant: dict, *ids: str) -> dict:
+    """Confirm the rules of these criteria, or of all, as a program does; return *covenant*."""
+    for criterion in scored_criteria(covenant["contents"]):
+        if not ids or criterion["id"] in ids:
+            criterion.pop("review", None)
+    return covenant
 
 
 def totals(covenant: dict, answers: Sequence[Sequence[object]]) -> list[Fraction]:

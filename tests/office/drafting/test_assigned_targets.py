@@ -169,7 +169,9 @@ def test_a_reading_without_its_target_is_never_read(words):
     ],
 )
 def test_other_words_stay_read(words):
-    assert only(imported("Tập huấn", words))["review"].keys() == {"read"}
+    review = only(imported("Tập huấn", words))["review"]
+    assert review.keys() == {"open", "read"}
+    assert review["open"]["en"].startswith("the rule was read from the words")
 
 
 @pytest.mark.parametrize("state", ["read", "confirmed"])
@@ -190,7 +192,7 @@ def test_typed_words_keep_their_meaning_and_are_told(tmp_path):
 
     assert [line.rule.id for line in bloc.covenant.lines] == ["core.percentage"]
     assert "W980" in {warning.code for warning in bloc.warnings}
-    assert "review" not in bloc.texts["covenant.yaml"]  # its digest stands on signed papers
+    assert bloc.covenant.unconfirmed == ("1",)
 
 
 @pytest.mark.parametrize(

@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-import re
 import zipfile
 from fractions import Fraction
 from pathlib import Path
@@ -60,7 +59,6 @@ def test_each_pattern_finds_its_example(name, pattern):
     assert pattern.search(pattern.example), name
 
 
-OF_SHAPE = "several parts|taken once, however|further words|its heading says"
 HEAD = ("TT", "Nội dung", "Đơn vị tính", "Điểm", "Cách chấm")  # what is no column of ours is passed over
 KEPT = (("I", "Họp", "", "40", ""), ("1", "Dự họp", "", "40", "Khối chấm"), ("II", "Vi phạm", "", "", ""))
 
@@ -68,7 +66,7 @@ KEPT = (("I", "Họp", "", "40", ""), ("1", "Dự họp", "", "40", "Khối ch�
 @pytest.mark.parametrize(
     ("points", "how", "line", "open_"),
     [
-        ("-5", "", "penalty: core.if_any, with: {lose: 5}", 1),
+        ("-5", "", "penalty: core.if_any, with: {lose: 5}", 0),
         ("-2", "Mỗi vụ trừ 0,5 điểm", "penalty: core.per_case, at_most: 2, with: {each: 0.5}", 0),
         ("", "Trừ 0,5 điểm/vụ, tối đa trừ 2 điểm", "penalty: core.per_case, at_most: 2, with: {each: 0.5}", 0),
         ("", "Chậm dưới 5 ngày trừ 1 điểm, từ 5 ngày trừ 2 điểm", "penalty: core.levels", 0),
@@ -165,7 +163,7 @@ def test_the_real_table(tmp_path, capsys):
     assert all(sum(one.points for one in content.criteria) == content.points for content in covenant.contents)
     assert [len(content.criteria) for content in covenant.contents] == [9 + 4 + 11 + 2, 2, 3, 3, 2]
     assert said.startswith("The table prints a total of 100; a perfect unit gets 100 before bonuses: they agree.")
-    doubts = [line for line in said.splitlines() if line.startswith("  ") and not re.search(OF_SHAPE, line)]
+    doubts = [line for line in said.splitlines() if line.startswith("  ")]
     assert [line.split(":")[0].strip() for line in doubts] == [
         "11",
         "19",
@@ -179,8 +177,9 @@ def test_the_real_table(tmp_path, capsys):
         "147",
     ]
     rows = openpyxl.load_workbook(folder / "covenant.xlsx")["Criteria"].iter_rows(values_only=True)
-    # Nearly every criterion of this table has a list of penalties.
-    assert sum(str(cell).startswith("CHƯA RÕ: ") for row in rows for cell in row) == len(covenant.unconfirmed) == 32
+    assert sum(str(cell).startswith("CHƯA RÕ: ") for row in rows for cell in row) == 8
+    # Every criterion of this table has a rule.
+    assert covenant.unconfirmed == tuple(criterion.id for criterion in covenant.criteria)
 
 
 @pytest.mark.slow
@@ -191,9 +190,7 @@ def test_the_yaml_for_those_who_ask_for_it_says_the_same(tmp_path):
         for name, options in (("workbook", ()), ("yaml", ("--yaml",)))
     )
     assert evolve(found, digest="") == evolve(written, digest="")
-    assert (tmp_path / "yaml/covenant.yaml").read_text(encoding="utf-8").count(
-        "CHƯA RÕ: "
-    ) == 11 + 32  # doubts, and shapes
+    assert (tmp_path / "yaml/covenant.yaml").read_text(encoding="utf-8").count("CHƯA RÕ: ") == 11
 
 
 @pytest.mark.slow

@@ -117,8 +117,7 @@ def test_a_repeated_deduction_is_applied_and_stays_open(repeated):
     first, second, blank, _ = imported(rules=("Mỗi lần chậm trừ 3 điểm", repeated, ""))
 
     assert second["lines"][-1]["with"] == {"each": 3}
-    assert "open" in second["review"]
-    assert "open" not in first["review"]
+    assert second["review"]["open"] != first["review"]["open"]  # it has a doubt of its own
     assert not blank.get("wording")
 
 

@@ -16,6 +16,7 @@ from tests.support.shared import shared_file
 
 import covenant_rules as cr
 from covenant_rules._engine.compiled.titles import content_number
+from covenant_rules._load.rule_text.open_rules import NO_RULES
 from covenant_rules._load.rule_text.typed import scored_criteria
 from covenant_rules._load.scoring_tables.words import number
 from covenant_rules._office.xlsx.covenant import bloc_workbook
@@ -70,7 +71,8 @@ def test_each_doubt_about_a_real_table_is_open_where_it_applies_and_its_row_is_p
     criteria = {criterion["id"]: criterion for criterion in scored_criteria(draft.definition()["contents"])}
     doubted = [row for row in draft.rows if row.questions]
 
-    assert ("W906" in {warning.code for warning in bloc.warnings}) == bool(doubted)
+    with_rules = {one.id for one in bloc.covenant.criteria if any(line.rule.id not in NO_RULES for line in one.lines)}
+    assert set(bloc.covenant.unconfirmed) >= with_rules
     paper = signed_paper(bloc) if doubted else ""
     for row in doubted:
         assert row.marks, row

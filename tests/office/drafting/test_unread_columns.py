@@ -62,3 +62,25 @@ def test_classes_under_the_total_do_not_make_scores_a_column_of_rules():
     draft = cr.import_table(as_csv(rows))
 
     assert [row.questions for row in draft.rows if row.row in ("2", "3")] == [(), ()]
+
+
+ENGLISH = ["Deduct 2 points for each late report", "Full points if nobody was absent"]
+
+
+@pytest.mark.parametrize("position", [2, 3])
+@pytest.mark.parametrize("header", ["How it is scored", "Scoring method"])
+def test_a_table_without_any_rule_names_its_skipped_column_and_prints_its_words(header, position):
+    draft = imported(header, ENGLISH, position)
+    bloc = cr.load(draft.covenant.encode(), registrations=draft.registrations.encode())
+    rows = [row for page in cr.questions(bloc, "don-vi-1") for row in page.rows if row.kind == "criterion"]
+
+    assert [(one.code, one.values["column"].en) for one in draft.diagnostics] == [("W994", header)]
+    assert [words in row.how for words, row in zip(ENGLISH, rows, strict=True)] == [True, True]
+    assert (bloc.covenant.unconfirmed, bloc.warnings) == ((), ())
+
+
+@pytest.mark.parametrize("header", ["Self-assessment", "Giải trình", "Đơn vị phụ trách"])
+def test_a_column_that_is_known_to_hold_something_else_is_not_printed(header):
+    draft = imported(header, ["Văn phòng", "Thanh tra"])
+    assert "Văn phòng" not in str(draft.definition())
+    assert draft.diagnostics == ()

@@ -22,7 +22,8 @@ def require_confirmed_columns(bloc: Bloc, numbers: pl.DataFrame) -> None:
 
 
 def _is_applied(rule: AwaitedRule, numbers: pl.DataFrame) -> bool:
-    figures = rule.figures.intersection(numbers.columns)
+    entered = (f"{Kind.STATED}:{node}" for node in rule.entered)
+    figures = rule.figures.union(entered).intersection(numbers.columns)
     if not figures:
         return False
     is_applied = pl.any_horizontal(pl.col(name).is_not_null() for name in figures)

@@ -121,6 +121,19 @@ def changed_number(criterion: Criterion) -> Text | None:
     return None
 
 
+def has_amounts_of_words(criterion: Criterion) -> bool:
+    """Say whether the rule has the amounts of points that its wording states, or the wording states none.
+
+    That holds for `Mỗi lần bị nhắc nhở mất 1 điểm` (each reminder loses 1 point) whether the rule gives that point or
+    takes it. Words and rules name 0 and the standard points only at times, so those are not compared.
+    """
+    wording = criterion.wording or ""
+    shares = (share * criterion.points / 100 for share in _numbers(_SHARE_OF_POINTS, wording))
+    stated = {*_numbers(_ANY_AMOUNT, wording), *shares}
+    differing = stated.symmetric_difference(_all_amounts(criterion)) - {0, criterion.points}
+    return not (stated and differing) and changed_number(criterion) is None
+
+
 def _all_amounts(criterion: Criterion) -> Counter[Fraction]:
     """Count the amounts of points in a criterion's lines, in its limits, and in the caps of its groups of lines."""
     amounts = Counter(amount for line in criterion.lines for amount in _amounts(line, criterion))

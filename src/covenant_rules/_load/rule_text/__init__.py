@@ -8,8 +8,8 @@ Start at `typed.py`, which chooses between two ways in. The *grammar* reads an o
    are in `vocabulary.py`.
 2. `composer.py` checks with `components.py` that they add up to the standard points. `awards.py`, `scales.py` and
    `share_lines.py` write the scoring lines, and `adjustments.py` and `steps.py` the bonuses and penalties.
-3. `unused.py` notes what the words say and the lines leave out, and `shape.py` says which rules a person must confirm
-   anyway. The grammar is frozen: it gets no further pattern or word list.
+3. `unused.py` notes what the words say and the lines leave out, and `open_rules.py` leaves every rule to be
+   confirmed. The grammar is frozen: it gets no further pattern or word list.
 
 A *reading* is a rule in the fixed sentences of the worksheet Review, which `reading_forms.py` lists. `reading.py`
 prints it, and `retyping.py` reads it back through `retyped_lines.py`. A target's sentence is in `target_sentence.py`.

@@ -23,7 +23,8 @@ from covenant_rules._load.workbook import entry_rows, slots
 from covenant_rules._load.workbook.completion import complete_values
 from covenant_rules._load.workbook.criteria_rows import read_criteria
 from covenant_rules._load.workbook.links import LINKS, ROW_KIND
-from covenant_rules._load.workbook.review import review_rows
+from covenant_rules._load.workbook.review import confirms_every_rule, review_rows
+from covenant_rules._load.workbook.typed_rules import mark_as_once_settled
 from covenant_rules._load.workbook.workbook_values import WorkbookValues
 from covenant_rules._load.workbook.worksheet_tables import (
     Row,
@@ -86,6 +87,8 @@ def read_bloc_workbook(
     """
     book = _read_worksheets(data, shown, warnings)
     covenant = complete_values(book)
+    if not confirms_every_rule(book.review or ()):
+        mark_as_once_settled(covenant)
     covenant_id = covenant.get("covenant")
     units = covenant.pop("units", None)
     policy = covenant.pop(AWARDS)

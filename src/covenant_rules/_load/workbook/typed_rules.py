@@ -9,10 +9,11 @@ from typing import Any
 from attrs import frozen
 
 from covenant_rules._common.diagnostics import Diagnostic, Span, SpecError, diagnostic
-from covenant_rules._common.semantics import undone
+from covenant_rules._common.semantics import CONFIRMED_RULES, undone
+from covenant_rules._load.rule_text.open_rules import TYPED, from_words, stored_reason
 from covenant_rules._load.rule_text.shared_rule import split_reading
 from covenant_rules._load.rule_text.short_forms import text_around_shared_reference
-from covenant_rules._load.rule_text.typed import reason_left_open, replace_rule
+from covenant_rules._load.rule_text.typed import replace_rule, scored_criteria
 from covenant_rules._load.tabular.grid import Box
 from covenant_rules._load.workbook.former_readings import check_former_reading
 
@@ -70,7 +71,7 @@ def apply_typed_rules(
         if by_clause:
             yield from check_former_reading(covenant, rule.criterion, rule.box, rule.line)
         try:
-            warnings = replace_rule(
+            replacement = replace_rule(
                 covenant,
                 rule.criterion,
                 rule.box.text,
@@ -83,10 +84,23 @@ def apply_typed_rules(
         except SpecError as error:
             yield from error.diagnostics
             continue
-        yield from warnings
-        reason = reason_left_open(warnings)
-        if reason and not undone("unconfirmed-rule-decides-nothing"):  # it changes the digest
-            rule.criterion["review"] = {"open": reason}
+        yield from replacement.warnings
+        review = rule.criterion.get("review", {})
+        replacement.leave_open(review)
+        if review and not undone(CONFIRMED_RULES):  # it changes the digest
+            rule.criterion["review"] = review
+
+
+def mark_as_once_settled(covenant: dict[str, Any]) -> None:
+    """Mark the typed rules of a workbook of 0.26.0 or earlier, which scored them without a confirmation.
+
+    They stay open, like the rows that such a release imported. But they hold up no later year.
+    """
+    for criterion in scored_criteria(covenant.get("contents")):
+        review = criterion.get("review") or {}
+        if review.get("open") == stored_reason(from_words()):
+            del review["open"]
+            review.setdefault("read", TYPED)
 
 
 def replaced_lines(criterion: dict[str, Any], span: Span) -> Iterator[Diagnostic]:

@@ -42,18 +42,18 @@ _TICKS = ("x", "X", "✓", "✔")
 
 def add_documents(candidate: Candidate, criteria: Sequence[Drafted]) -> None:
     """Give each criterion the documents of the headings above it, of its own row and of the rows under it."""
-    criteria_by_row = _criteria_by_row(candidate, criteria)
-    filled_rows = _filled_rows(candidate, criteria, criteria_by_row)
+    items_by_row = criteria_by_row(candidate, criteria)
+    filled_rows = _filled_rows(candidate, criteria, items_by_row)
     texts: dict[Item, list[str]] = defaultdict(list)
     for name, text in _requested_documents(candidate.rows, filled_rows):
-        for criterion in criteria_by_row[name]:
+        for criterion in items_by_row[name]:
             texts[criterion].append(text)
     for drafted in criteria:
         if drafted.item in texts:
             drafted.body["documents"] = "\n".join(dict.fromkeys(texts[drafted.item]))[:MAX_WORDING]
 
 
-def _criteria_by_row(candidate: Candidate, criteria: Sequence[Drafted]) -> dict[str, list[Item]]:
+def criteria_by_row(candidate: Candidate, criteria: Sequence[Drafted]) -> dict[str, list[Item]]:
     """Return the criteria that each row speaks of: the one that it belongs to, or all under a heading."""
     # A criterion is concerned by the headings above it, by its own row, and by the rows under it.
     by_item: dict[Item, list[Item]] = defaultdict(list)
@@ -75,7 +75,7 @@ def _criteria_by_row(candidate: Candidate, criteria: Sequence[Drafted]) -> dict[
 
 
 def _filled_rows(
-    candidate: Candidate, criteria: Sequence[Drafted], criteria_by_row: Mapping[str, Sequence[Item]]
+    candidate: Candidate, criteria: Sequence[Drafted], items_by_row: Mapping[str, Sequence[Item]]
 ) -> set[str]:
     """Return the names of the rows whose column of evidence a unit has probably filled in itself.
 
@@ -90,8 +90,8 @@ def _filled_rows(
         if name not in rows_of_criteria:
             scores = [score for score in scores if re.search("[1-9]", score)]
         if scores:
-            scored.update(criteria_by_row[name])
-    return {name for name in candidate.rows if not scored.isdisjoint(criteria_by_row[name])}
+            scored.update(items_by_row[name])
+    return {name for name in candidate.rows if not scored.isdisjoint(items_by_row[name])}
 
 
 def _scores(row: PrintedRow) -> Iterator[str]:

@@ -54,6 +54,7 @@ from covenant_rules._office.drafting.perfect_unit import (
 from covenant_rules._office.drafting.row_items import columns_with_bare_rate, unread_rules
 from covenant_rules._office.drafting.rule_text import printed_words
 from covenant_rules._office.drafting.selection import TOO_MANY_ROWS, Candidate, select_tables
+from covenant_rules._office.drafting.skipped_columns import keep_skipped_words
 from covenant_rules._office.drafting.stated_once import assign_units, carry_rules, units_by_row
 from covenant_rules._office.drafting.totals import Outline
 from covenant_rules._office.drafting.writing import Noted, plain_values, text_values, yaml_text
@@ -70,6 +71,7 @@ COLUMN_NOT_APPLIED = "W960"
 LIST_OF_RESULTS = "E962"
 PAGES_SKIPPED = "W973"
 RULE_OUTSIDE = "W974"
+NO_RULE_READ = "W994"
 POINTS_MENTIONED = "W988"
 
 KINDS = (".docx", ".doc", ".pdf", ".xlsx", ".xls", ".ods", ".csv")
@@ -287,6 +289,8 @@ def _build_draft(
         outline.root, title, reads_rules=rules, questions=questions, loads=loads
     )
     contents = _build_contents(candidate, builder, outside, name)
+    kept_columns = keep_skipped_words(candidate, builder.drafted)
+    builder.flag_criteria(list(_questions_about_columns(candidate)))
     printed_total = outline.total.worth if outline.total else None
     body = {
         "covenant": id_of(stem)[:60] or "bang-diem",
@@ -307,6 +311,7 @@ def _build_draft(
     agrees = _agrees_with_total(outline, without_bonus, with_bonus, surplus)
     rows = tuple(_row_accounts(candidate, builder))
     diagnostics = list(_warnings(candidate, rows, outside, skipped))
+    diagnostics += _no_rule_warnings(kept_columns)
     if outline.total and not agrees:
         diagnostics.insert(0, _total_warning(outline.total, rows, without_bonus + surplus))
     return Draft(
@@ -348,7 +353,7 @@ def _total_warning(total: Item, rows: Sequence[RowAccount], perfect: Fraction) -
 def _build_contents(
     candidate: Candidate, builder: DefinitionBuilder, outside: Sequence[OutsideRule], name: str
 ) -> list[Noted]:
-    """Return the table's contents, and one for the words outside them; each criterion has its documents and review.
+    """Return the table's contents, and one for the words outside them; each criterion has its documents.
 
     Raises:
         ReportError: they have too many lines, or the table itself scores nothing.
@@ -358,7 +363,6 @@ def _build_contents(
     table_scores_something = builder.asks_anything
     contents += builder.further_content(list(_passages(candidate, builder, outside)))
     add_documents(candidate, builder.drafted)
-    builder.flag_criteria(list(_questions_about_columns(candidate)))
     if builder.line_count > MAX_LINES:
         raise ReportError(diagnostic(TOO_MANY_ROWS, Span(name, 1, 1), limit=MAX_LINES))
     if not (contents and table_scores_something):
@@ -486,6 +490,14 @@ def _warnings(
     if skipped:
         positions = ", ".join(str(grid.sheet.number) for grid in skipped if grid.sheet)
         yield diagnostic(TABLES_SKIPPED, skipped[0].span(1, 1), tables=positions)
+
+
+def _no_rule_warnings(columns: Sequence[tuple[ScoringTable, int]]) -> list[Diagnostic]:
+    """Return a warning for each header of these *columns*, whose words are only printed."""
+    locations: dict[str, Span] = {}
+    for table, column in columns:
+        locations.setdefault(_column_name(table, column), table.grid.span(1, column))
+    return [diagnostic(NO_RULE_READ, span, column=header) for header, span in locations.items()]
 
 
 def _columns_read(table: ScoringTable) -> Mapping[str, tuple[str, str]]:

@@ -19,6 +19,8 @@ from covenant_rules._explain.rules.slot_rules import slot_rule_texts
 from covenant_rules._load.definition import definition
 from covenant_rules._load.rule_review.alone import scorer_of
 from covenant_rules._load.rule_review.examples import example_texts
+from covenant_rules._load.rule_review.states import verdict_on
+from covenant_rules._load.rule_review.summaries import RuleSummary, summary_of
 from covenant_rules._load.rule_text.reading import reading_of
 from covenant_rules._load.rule_text.typed import scored_criteria
 
@@ -79,6 +81,30 @@ def describe_rules(
                 if text
             )
     return texts
+
+
+def summarise_rules(bloc: Bloc, *, language: Language = "vi") -> dict[str, RuleSummary]:
+    r"""Return, by the id of its criterion, a summary of each rule that waits only for a look at what it does.
+
+    Show them by their `group`, so that a rule which was read backwards stands out. A rule with a doubt or with several
+    questions has no summary; `describe_rules` shows it in full.
+
+    >>> import covenant_rules as cr
+    >>> table = "TT;Nội dung;Điểm;Cách chấm\n1;Dự họp;4;Mỗi lần vắng mất 1 điểm"
+    >>> bloc = cr.load(cr.import_table(table.encode()).definition())
+    >>> cr.summarise_rules(bloc, language="en")["1"].heading
+    'These rows GIVE points; check that none should take them'
+    """
+    require_type(bloc, Bloc, "bloc")
+    covenant = bloc.covenant
+    all_values = scored_criteria(definition(bloc)["covenant"]["contents"])
+    summaries = {}
+    for criterion, values in zip(covenant.criteria, all_values, strict=True):
+        if criterion.caution:  # only such a criterion can be open
+            verdict = verdict_on(criterion, values, covenant)
+            if summary := summary_of(criterion, verdict, covenant, language):
+                summaries[criterion.id] = summary
+    return summaries
 
 
 def describe_rule(
