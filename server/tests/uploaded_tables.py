@@ -13,6 +13,12 @@ def table(*rows):
     )
 
 
+def confirm_all(head):
+    """Tick every box on the page of open rows."""
+    page = head.get("setup/open-rows")
+    return head.change(page, dict.fromkeys(page.main.xpath(".//input[@type='checkbox']/@name"), "on"))
+
+
 def open_table(*rows):
     head = account("thu-ky", (None, "admin", ""))
     bloc = head.open_year("Khối", covenant=table(*rows))

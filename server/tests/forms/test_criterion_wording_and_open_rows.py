@@ -120,12 +120,13 @@ def test_open_rows_are_settled_however_the_table_came_in(head, name):
     assert (advice(head)[0], "W906" in codes(bloc)) == ("Gửi lời mời cho các đơn vị", False)
 
 
-def test_an_imported_criterion_that_is_renamed_or_given_new_words_stays_settled(head):
+def test_a_confirmed_criterion_that_is_renamed_stays_confirmed(head):
     bloc = head.open_year(
         "Khối", covenant=upload("bang.csv", "TT;Nội dung;Điểm\n1;Dự họp. Mỗi lần vắng trừ 2 điểm;100")
     )
     head.change("setup/units", {"names": "Xã A"})
-    assert "Viết lại lời ấy" in head.submit("setup/criteria/1", {"way": "percent"}).text
+    assert "đánh dấu ô xác nhận" in head.submit("setup/criteria/1", {"way": "percent"}).text
+    head.change("setup/open-rows", {"row-0": "on"})
     head.change("setup/criteria/1", {"name": "Dự họp khối"})
     assert (advice(head)[0], codes(bloc) & {"W905", "W906"}) == ("Gửi lời mời cho các đơn vị", set())
 

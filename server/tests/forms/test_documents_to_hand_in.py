@@ -7,6 +7,7 @@ from covenant_rules_server.state.questions import rule_sentences
 
 from ..pages import text_of
 from ..people import account, upload
+from ..uploaded_tables import confirm_all
 
 pytestmark = pytest.mark.slow
 
@@ -24,6 +25,7 @@ def head(database):
 def bloc(head):
     opened = head.open_year("Khối", covenant=upload("bang.csv", TABLE.format("Sổ văn bản đi")))
     head.change("setup/units", {"names": "Xã A"})
+    confirm_all(head)
     return opened
 
 

@@ -12,6 +12,7 @@ from covenant_rules_server.state.tables import outline
 
 from ..conftest import shared_file
 from ..people import account, upload
+from ..uploaded_tables import confirm_all
 
 pytestmark = pytest.mark.slow
 
@@ -56,7 +57,7 @@ def test_from_the_table_to_the_papers(head, name):
     assert draft.rules.bloc.covenant.scale == SCALES[name]
     owners = {row["criterion"] for row in draft.open_rows if row["row"]}  # criteria, or headings at any depth
     assert owners <= {node["id"] for node, _ in outline(draft.rules.definition("covenant")["contents"])}
-    head.change("setup/open-rows", {f"row-{position}": "on" for position in range(len(draft.open_rows))})
+    confirm_all(head)
     clerk = account("can-bo", (bloc.year, "unit", "a")).at(bloc.round)
     if name in SELF_SCORES:
         page = clerk.fill("a", page=clerk.post("units/a/upload", {"report": table(name)}), then="hand-in")

@@ -3,10 +3,14 @@
 import covenant_rules as cr
 import pytest
 
-from covenant_rules_server.models import Publication, Year
+from covenant_rules_server.models import Publication, Sheet, Year
+from covenant_rules_server.state import results
+from covenant_rules_server.state.caching import clear_caches
+from covenant_rules_server.state.snapshots import Snapshot
 
-from ..people import account, upload
-from ..uploaded_tables import HOURS, open_table, table
+from ..monthly import CHANGED
+from ..people import ANSWERS, account, upload
+from ..uploaded_tables import HOURS, TRAFFIC, confirm_all, open_table, table
 
 pytestmark = pytest.mark.slow
 
@@ -18,7 +22,9 @@ AS_READ = (10 - 4 - 2) + (10 - 1)
 
 @pytest.fixture
 def year(any_database, database):
-    return open_table(f"Báo cáo;10;{WORDS}", HOURS)
+    head, bloc = open_table(f"Báo cáo;10;{WORDS}", HOURS)
+    head.change("setup/open-rows", {"row-1": "on"})
+    return head, bloc
 
 
 def test_both_pages_show_words_reading_and_examples_beside_an_unticked_box(year):
@@ -59,9 +65,9 @@ def test_entered_points_are_published_although_their_row_is_open(year):
     assert cr.verify(bytes(Publication.objects.get().record)).standings["xa-a"].total == 7 + 9
 
 
-def test_typed_words_of_several_parts_open_their_row(any_database, database):
-    head, _ = open_table(HOURS)
-    head.change("setup/criteria/1", {"wording": WORDS})
+def test_typed_words_open_their_row(any_database, database):
+    head, _ = open_table("Báo cáo;10;")
+    assert "Hãy soát và xác nhận" in head.change("setup/criteria/1", {"wording": WORDS}).text
     assert WORDS in head.get("setup/open-rows").text
 
 
@@ -69,6 +75,7 @@ def test_typed_words_of_several_parts_open_their_row(any_database, database):
 def stored_year(any_database, database):
     covenant = cr.import_table(table(f"Báo cáo;10;{WORDS}", HOURS).read()).definition()
     del covenant["contents"][0]["criteria"][0]["review"]["open"]  # as release 0.25.0 wrote it
+    del covenant["contents"][0]["criteria"][1]["review"]
     head = account("thu-ky", (None, "admin", ""))
     bloc = head.open_year("Khối", covenant=upload("covenant.yaml", cr.load(covenant).texts["covenant.yaml"]))
     head.change("setup/units", {"names": "Xã A"})
@@ -88,3 +95,112 @@ def test_a_row_that_was_stored_as_settled_does_not_hold_up_the_next_year(stored_
     assert NOTICE in head.get("papers").text
     head.post("next-year")
     assert bloc.year.successors.exists()
+
+
+BACKWARDS = "Kỷ luật;10;Mỗi lần bị nhắc nhở mất 1 điểm"
+AS_PENALTY = {"way": "declining", "each": "1"}
+
+
+def test_rules_stand_in_groups_and_no_box_starts_ticked(any_database, database):
+    rates = [f"Hồ sơ {number};10;Tỷ lệ x 10" for number in "AB"]
+    head, bloc = open_table(*rates, HOURS, BACKWARDS, "Kế hoạch;10;Có kế hoạch: 10 điểm")
+    page = head.get("setup/open-rows")
+    groups = page.main.find_class("read-rules")
+
+    assert [(len(group.find_class("read-rule")), len(group.findall(".//input"))) for group in groups] == [
+        (2, 2),
+        (1, 1),
+        (2, 1),
+    ]
+    assert all(words in groups[0].text_content() for words in ("CHO điểm", "mất 1 điểm", "2 trường hợp: 2 điểm"))
+    assert not any(name.startswith("row-") for name in page.form()[1])
+
+    head.change(page, {"row-scaled": "on", "row-4": "on"})
+    assert Snapshot.of(bloc.round).rules.unconfirmed == ("3", "4")
+
+
+@pytest.mark.parametrize("box", ["row-0", "confirms"])
+def test_a_right_correction_is_saved_once_its_difference_was_seen_and_ticked(box, any_database, database):
+    head, bloc = open_table(BACKWARDS)
+    if box == "confirms":  # the wrong rule was confirmed, so its row is gone
+        confirm_all(head)
+
+    shown = head.submit("setup/criteria/1", AS_PENALTY | {"row-0": "on"})
+    assert "Có thể phần mềm đã đọc sai" in shown.text
+    assert "/criteria/" in head.submit(shown, {box: None}).url
+    head.change(shown, {box: "on"})
+
+    rules = Snapshot.of(bloc.round).rules
+    assert (rules.unconfirmed, rules.bloc.covenant.nodes["1"].caution) == ((), None)
+    assert cr.evaluate(rules.bloc, dict.fromkeys(rules.bloc.covenant.measures, 4)).points == 10 - 4
+
+
+def test_another_table_opens_only_the_rules_that_were_not_confirmed_as_they_are(any_database, database):
+    head, bloc = open_table(HOURS, TRAFFIC, BACKWARDS)
+    head.change("setup/open-rows", {"row-0": "on", "row-1": "on"})
+    head.change("setup/upload", {"covenant": table(BACKWARDS, TRAFFIC.replace("5 điểm", "4 điểm"), HOURS)})
+    assert Snapshot.of(bloc.round).rules.unconfirmed == ("1", "2")
+
+
+def test_a_tick_does_not_save_a_rule_with_another_amount(any_database, database):
+    head, _ = open_table(BACKWARDS)
+    shown = head.submit("setup/criteria/1", {"way": "declining", "each": "3", "row-0": "on"})
+    assert "Viết lại lời ấy" in head.submit(shown).text
+
+
+def confirmed_year(row, **answers):
+    """Open a year of one confirmed row; also return the text in which that row was still open."""
+    head = account("thu-ky", (None, "admin", ""))
+    bloc = head.open_year("Khối", covenant=table(row), edition="2025", **answers)
+    head.change("setup/units", {"names": "Xã A"})
+    unconfirmed = Sheet.objects.latest("pk").covenant
+    confirm_all(head)
+    return head, bloc, unconfirmed
+
+
+def publish_as_in_an_earlier_release(head, figures, unconfirmed):
+    """Publish, and then put the text in force back to one whose row nobody had confirmed."""
+    head.fill("xa-a", figures, "theo sổ")
+    head.approve("xa-a")
+    address = head.publish().url
+    Sheet.objects.filter(pk=Sheet.objects.latest("pk").pk).update(covenant=unconfirmed)
+    clear_caches()
+    return address
+
+
+def test_confirming_marks_no_published_year_end_as_changed_but_an_edit_does(any_database, database):
+    head, _, unconfirmed = confirmed_year(HOURS)
+    address = publish_as_in_an_earlier_release(head, {"1-1": "1"}, unconfirmed)
+    editions = Sheet.objects.count()
+
+    confirm_all(head)
+    assert Sheet.objects.count() == editions + 1
+    assert CHANGED not in head.get(address).text
+
+    head.change("setup/criteria/1", {"documents": "Sổ chấm công"})
+    assert CHANGED in head.get(address).text
+
+
+@pytest.mark.parametrize("goes_on_editing", [False, True])
+def test_an_unconfirmed_row_is_corrected_from_the_first_period(goes_on_editing, any_database, database):
+    head, bloc, unconfirmed = confirmed_year(BACKWARDS, rhythm="t")
+    january = bloc.year.rounds.get(period="t1")
+    publish_as_in_an_earlier_release(head.at(january), {"1@t1": "4"}, unconfirmed)
+
+    review = head.submit(head.submit("setup/criteria/1", AS_PENALTY), {"row-0": "on"})
+    if goes_on_editing:
+        review = head.submit("setup/open-rows")
+    assert review.form("counts_from")[1]["counts_from"] == "t1"
+    head.change(review)
+
+    assert results.standings(Snapshot.of(january))["xa-a"].total == 10 - 4
+
+
+def test_a_table_without_any_rule_is_named_and_opens_no_row(any_database, database):
+    head = account("thu-ky", (None, "admin", ""))
+    english = upload("table.csv", "No;Criterion;Points;How it is scored\n1;Reports;100;Two off for each late one")
+    page = head.submit("/years/new?starter=", {**ANSWERS, "title": "Khối", "covenant": english})
+
+    assert "“How it is scored” chỉ được in lên phiếu" in page.text
+    assert "Two off for each late one" in page.text
+    assert "dòng chưa rõ" not in page.text

@@ -11,6 +11,7 @@ from django.utils.translation import gettext as _
 from covenant_rules_server.state import results
 from covenant_rules_server.state.caching import MAX_YEARS, cached
 from covenant_rules_server.state.snapshots import Snapshot
+from covenant_rules_server.state.tables import outline
 from covenant_rules_server.wording import spoken
 
 NOT_CONFIRMED = "E984"
@@ -53,7 +54,7 @@ def unconfirmed_notices(snapshot: Snapshot) -> list[str]:
 def record_as_source(bloc: cr.Bloc, stage: str) -> bytes:
     """Return the record of a year for a later one to link to.
 
-    A row that the import of an earlier release called settled does not hold up that later year.
+    A row that an earlier release scored does not hold up that later year.
     """
     try:
         return cr.record(bloc, stage=stage)
@@ -61,13 +62,15 @@ def record_as_source(bloc: cr.Bloc, stage: str) -> bytes:
         if not is_about_unconfirmed(error):
             raise
     parts = cr.definition(bloc)
-    _drop_reviews_without_question(parts["covenant"]["contents"])
+    entered = {criterion.id for criterion in bloc.covenant.criteria if _is_entered(criterion)}
+    for node, _siblings in outline(parts["covenant"]["contents"]):
+        # Such a release left no question on a rule that it trusted, and never held up entered points.
+        if (node.get("review") or {}).keys() == {"read"} or node["id"] in entered:
+            node.pop("review", None)
     settled = cr.load(parts.pop("covenant"), **parts, sources=bloc.sources)
     return cr.record(evolve(settled, reports=bloc.reports, illustrative=bloc.illustrative), stage=stage)
 
 
-def _drop_reviews_without_question(nodes: list[dict[str, Any]]) -> None:
-    for node in nodes:
-        _drop_reviews_without_question(node.get("criteria") or [])
-        if (node.get("review") or {}).keys() == {"read"}:
-            del node["review"]
+def _is_entered(criterion: Any) -> bool:
+    lines = list(criterion.lines)
+    return bool(lines) and all(line.rule.id == "core.graded" for line in lines)
