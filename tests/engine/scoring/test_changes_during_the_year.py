@@ -62,6 +62,38 @@ def test_each_quarter_is_scored_by_its_own_table():
     assert "Manner" not in account
 
 
+def test_a_content_of_two_posts_keeps_its_standard_beside_one_that_changes():
+    """Lan has 42 of a clerk's 70 points, which is 60 %."""
+    conduct = m.Content("1", "Conduct", 30, [mark("conduct", 30, valid=OLD), mark("manner", 30, valid=NEW)])
+    results = m.Content("2", "Results", 70, [mark("work", 70), mark("team", 70)])
+    covenant = cr.covenant_of("Staff", [conduct, results], posts={"clerk": ["work"], "leader": ["team"]}, **YEAR)
+    rows = [
+        {"unit": "lan", "period": each, "conduct" if each == "q1" else "manner": 30, "work": 42} for each in QUARTERS
+    ]
+    awards = by_quarter(m.Measured("percent", ">= 80", "2"))
+    bloc = cr.load(covenant, registrations=[m.Registration("lan", "Lan", post="clerk")], reports=rows, awards=awards)
+
+    for period in ("q1", None):
+        standings = cr.score(bloc, period=period)
+        assert cr.conclude(standings).classes["lan"] == "failed"
+        assert "Results: 42 of 70 points" in standings["lan"].ledger.text("en")
+
+
+def test_a_criterion_and_its_successor_are_no_rivals_for_the_best():
+    """Each quarter has one criterion, with 60 points and a bonus of 4, of which the cap leaves 3."""
+    lines = [
+        m.Line(award="core.full"),
+        m.Line(bonus="core.per_case", with_={"each": 2}, at_most=10, from_={"count": "ideas"}),
+    ]
+    criteria = [m.Criterion(name, name, 60, lines=lines, valid=days) for name, days in (("work", OLD), ("tasks", NEW))]
+    content = m.Content("1", "Work", 60, criteria, combine="best_of")
+    measures = {"ideas": m.Measure("Ideas", "count", low=0, high=9)}
+    covenant = cr.covenant_of("Staff", [content], limits=m.Limits(bonus=3), measures=measures, **YEAR)
+    rows = [{"unit": "lan", "period": each, "ideas": 2} for each in QUARTERS]
+
+    assert totals(cr.load(covenant, reports=rows)) == [63] * 5
+
+
 @pytest.mark.parametrize("treatment", ["full", "zero", "drop", "rescale", "rescale_sheet"])
 def test_outside_its_dates_a_criterion_gives_nothing_whatever_an_exemption_would(treatment):
     criteria = [

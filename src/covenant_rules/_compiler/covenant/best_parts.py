@@ -8,6 +8,7 @@ from __future__ import annotations
 from collections.abc import Sequence
 
 from covenant_rules._engine.compiled.covenant import Content, Covenant, Criterion, Effect
+from covenant_rules._engine.compiled.dated_criteria import in_force_together
 from covenant_rules._engine.compiled.unscored import scored_among
 from covenant_rules._engine.formula.tree import ZERO
 from covenant_rules._engine.model.caps import Parts
@@ -24,7 +25,10 @@ def check_best_parts(covenant: Covenant, problems: Problems) -> None:
     """Refuse each content under `best_of` whose bonuses or penalties the total caps, or leaves out of a rescaling."""
     for content in covenant.contents:
         criteria = scored_among(content.criteria)
-        if content.combine is not Combine.BEST_OF or len(criteria) <= 1:
+        if content.combine is not Combine.BEST_OF:
+            continue
+        # A criterion and the one that takes over from it never compete.
+        if all(len(table) <= 1 for table in in_force_together(criteria)):
             continue
         # Of prizes alone, the highest is the best under any cap. So is the least of penalties alone.
         if _have_only(Effect.BONUS, criteria) or _have_only(Effect.PENALTY, criteria):
