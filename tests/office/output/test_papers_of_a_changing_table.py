@@ -103,6 +103,36 @@ def test_an_exemption_from_one_quarter_is_no_loss():
     assert reasons(amended(more_rows=[exemption]), "lan").against_standard == ()
 
 
+def renewed(points, exemption, rows):
+    """Work ends in June, and Tasks begin with the same *points*. Both say what an *exemption* gives."""
+    criteria = [
+        mark(name, points, valid=days, not_applicable=exemption) for name, days in (("work", OLD), ("tasks", NEW))
+    ]
+    covenant = cr.covenant_of("Staff", [mark("conduct", 30, not_applicable="full"), *criteria], periods=PERIODS)
+    return cr.load(covenant, reports=[{"unit": "lan", "note": "Seconded"} | row for row in rows])
+
+
+def test_an_exemption_that_gives_nothing_is_a_loss():
+    """Lan has full points but for Work, which gives her 0 of its 35."""
+    rows = [{"period": quarter, "conduct": 30} for quarter in QUARTERS]
+    rows += [{"not_applicable:work": "yes", "tasks@q3": 70, "tasks@q4": 70}]
+
+    losses = reasons(renewed(70, "zero", rows), "lan").against_standard
+    assert [(loss.node, loss.lost) for loss in losses] == [("work", 35)]
+
+
+def test_somebody_who_was_away_all_year_lost_nothing():
+    leave = {f"not_applicable:@{quarter}": "yes" for quarter in QUARTERS}
+
+    assert reasons(renewed(70, "zero", [leave]), "lan").all == ()
+
+
+def test_a_standard_with_a_third_is_printed_as_it_is_stated():
+    rows = [{"period": quarter, "conduct": 30, "work" if quarter < "q3" else "tasks": 2} for quarter in QUARTERS]
+
+    assert "32 of 32 1/3 points" in cr.score(renewed(Fraction(7, 3), "zero", rows))["lan"].ledger.text("en")
+
+
 def test_a_newcomers_whole_standard_puts_nobody_behind():
     """Ha has 39 of 40 in Manner, and Lan 20 of 20."""
     bloc = amended([("lan", 0), ("ha", 1)])

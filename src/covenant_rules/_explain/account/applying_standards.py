@@ -60,7 +60,12 @@ def reduced_standards(ledger: Ledger) -> dict[str, Fraction]:
             for heading in criterion.headings:
                 heading_sums[heading.id] += reduced[criterion.id]
         reduced |= heading_sums
-    return {part: printed_standard(points, covenant.rounding) for part, points in reduced.items()}
+    # A standard that nothing has reduced is printed as the covenant states it, also if that is 2 1/3.
+    stated = {part: node.points for part, node in covenant.nodes.items()}
+    return {
+        part: points if points == stated.get(part) else printed_standard(points, covenant.rounding)
+        for part, points in reduced.items()
+    }
 
 
 def printed_standard(standard: Fraction, rounding: Rounding) -> Fraction:
