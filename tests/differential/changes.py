@@ -44,7 +44,7 @@ def with_dates_of_mergers(units, covenant, last_period):
         first_day = next(each for each in covenant["periods"] if each["id"] == successor["merged_in"])["valid"]["from"]
         eve = str(date.fromisoformat(first_day) - timedelta(days=1))
         by_id[successor["unit"]] = successor | {"active": {"from": first_day} | successor.get("active", {})}
-        for name in successor["merged_from"]:
+        for name in by_id.keys() & successor["merged_from"]:  # those of the year's start need no registration
             active = by_id[name].get("active", {})
             by_id[name] = by_id[name] | {"active": active | {"to": min(eve, active.get("to", eve))}}
             if not precedes_merger(last_period, successor, covenant):

@@ -3,15 +3,14 @@
 from functools import partial
 
 from attrs import evolve
-from tests.properties.period_reference import Reference
-from tests.properties.period_years import draw_office_year
+from tests.properties.period_reference import Reference, draw_complete_year
 from tests.properties.wide_policies import wide_year
 
 from covenant_rules._testing.years.strategy import seeded_tape
 
 # Every third year is on conditions, which have the most pairs.
 SEEDS = [*range(600), *range(600, 2100, 3)]
-OFFICE_SEEDS = range(60)  # for the rules of periods
+SEEDS_OF_PERIODS = range(120)
 WORDS = {"covenant", "id", "title", "source", "note", "because", "authority", "illustrative", "ballot.manner"}
 WORDS |= {"awards.groups"}  # their titles
 LIMITS_OF_FACTS = {"ballot.written", "quota.exception"}  # they only say which facts are refused (E883, E891)
@@ -46,14 +45,13 @@ def draws():
         year = wide_year(seed)
         if not year.reference().refusal():
             yield year.policy, partial(results_of, year)
-    for seed in OFFICE_SEEDS:
-        office = draw_office_year(seeded_tape(f"office {seed}"))
-        yield office.rules | {"facts": office.facts}, partial(results_of_periods, office)
+    for seed in SEEDS_OF_PERIODS:
+        year = draw_complete_year(seeded_tape(seed))
+        yield year.awards, partial(results_of_periods, year)
 
 
-def results_of_periods(office, policy):
-    rules = {key: value for key, value in policy.items() if key != "facts"}
-    return Reference(evolve(office, rules=rules, facts=policy["facts"])).outcomes()
+def results_of_periods(year, policy):
+    return Reference(evolve(year, awards=policy)).outcomes()
 
 
 def results_of(year, policy):

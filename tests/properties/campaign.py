@@ -13,13 +13,14 @@ import sys
 from collections import Counter
 from pathlib import Path
 
-from tests.properties.equal_years import LAWS
+from tests.properties import change_laws, equal_years, period_laws
 from tests.properties.invariants import INVARIANTS, Run, options_for
 from tests.properties.link_invariants import LINK_INVARIANTS
 from tests.support.years import year_of
 
 from covenant_rules._testing.years.strategy import seeded_tape
 
+LAWS = (*equal_years.LAWS, *period_laws.LAWS, *change_laws.LAWS)
 CHECKS = {check.__name__: check for check in (*INVARIANTS, *LINK_INVARIANTS, *LAWS)}
 PROGRESS_EVERY = 250
 SHOWN_OF_A_KIND = 3
@@ -52,7 +53,7 @@ def main(arguments=None):
     parser.add_argument("--only", nargs="+", choices=CHECKS)
     parser.add_argument("--without", nargs="+", default=[], help="features that are not drawn")
     parser.add_argument("--linked", action="store_true", help="years that draw on another year")
-    parser.add_argument("--by-period", action="store_true", help="years whose half-years have classes")
+    parser.add_argument("--by-period", action="store_true", help="years whose periods have classes")
     parser.add_argument("--keep", type=Path, help="a folder for the years that fail")
     options = parser.parse_args(arguments)
 

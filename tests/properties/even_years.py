@@ -7,6 +7,7 @@ from attrs import evolve
 
 from covenant_rules._common.language import exact_text
 from covenant_rules._testing.years.covenant import nodes_of, standard_points
+from covenant_rules._testing.years.periods import with_days_of_mergers
 from covenant_rules._testing.years.reports import existed
 from covenant_rules._testing.years.year import report_row
 
@@ -30,7 +31,7 @@ def with_even_results(year, tape):
         for unit in year.registrations["units"]
     ]
     rows = [row for row in year.rows if is_still_known(row["measure"], covenant)]
-    for unit in units:
+    for unit in with_days_of_mergers(covenant, units) if "periods" in covenant else units:
         rate = tape.of(RATES)
         keys = [f"rate@{period['id']}" for period in covenant.get("periods", ()) if existed(unit, period)]
         rows += [report_row(unit["unit"], key, rate) for key in (keys if "periods" in covenant else ["rate"])]

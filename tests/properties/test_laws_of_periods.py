@@ -1,8 +1,10 @@
-"""Runs the laws that `period_laws.py` states, on the first of its years; its command runs them at length."""
+"""Runs the laws that `period_laws.py` states, on the first of their years; `tests.properties.campaign` runs more."""
 
 import pytest
 from tests.properties.effort import examples
-from tests.properties.period_laws import LAWS, check
+from tests.properties.period_laws import LAWS
+
+from covenant_rules._testing.years.strategy import seeded_tape
 
 pytestmark = pytest.mark.slow
 
@@ -11,4 +13,4 @@ pytestmark = pytest.mark.slow
 def test_a_law_of_periods_holds(law):
     for seed in range(examples(400) // 4):
         print(f"seed {seed}")  # pytest shows it after a failure
-        check(law, seed)
+        law(seeded_tape(seed))

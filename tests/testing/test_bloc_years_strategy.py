@@ -80,9 +80,6 @@ def test_every_key_of_the_schemas_is_drawn(years, years_by_period):
     gaps = {"criterion.use", "filling.use", "quota.use"}
     # `import` writes these; see tests/office/drafting.
     gaps |= {"criterion.review", "review.open", "review.proposed", "review.read", "review.confirmed"}
-    # tests/properties/period_years.py draws most of these; tests/engine/awards/test_classes_of_periods.py has the rest.
-    gaps |= {f"periodrules.{key}" for key in ("of", "conditions", "unclassified", "vetoes")}
-    gaps |= {"decided.period", "raised.period", "violation.period"}
     assert declared - drawn - figures_as_settings == gaps
 
 

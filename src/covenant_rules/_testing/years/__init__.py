@@ -1,8 +1,8 @@
 """Random bloc-years, drawn as the files that an office would write.
 
 Start at `strategy.py`. It draws `covenant.py`, with its `lines.py` and their `sources.py`, then `registrations.py`,
-`reports.py`, and `policy.py` with its `facts.py`. `figures.py`, `periods.py`, `links.py` and `withholding.py` build on
-a finished year, which `year.py` loads or writes.
+`reports.py`, and `policy.py` with its `facts.py`. `periods.py` and `period_rules.py` add periods that have classes.
+`figures.py`, `links.py` and `withholding.py` build on a finished year, which `year.py` loads or writes.
 
 All choices come from a `Tape` of bytes, so their order decides which year a seed gives. `tape.of` picks one option, and
 `tape.below(n)` a number from 0 to n - 1. `drawing.optional` gives some of its keys, each with one of its options.

@@ -278,7 +278,7 @@ def _draw_criterion(drawing: Drawing, name: str, combines_above: Sequence[str]) 
     if kind == "slot":
         return criterion | {"registered": _draw_slot(drawing)}
     if drawing.uses("shorthand", once_in=5):
-        return criterion | _draw_grading(drawing, name, points)
+        return criterion | draw_grading(drawing, name, points)
     # Its scoring lines may all be out of force only if it says what holds where it does not apply.
     scoring = draw_scoring(drawing, name, points, dated="not_applicable" in criterion)
     if variant == WITH_A_THIRD:
@@ -297,7 +297,7 @@ def _draw_slot(drawing: Drawing) -> Document:
     return {"unfilled": tape.of(drawing.when_missing_options), **slot}
 
 
-def _draw_grading(drawing: Drawing, name: str, points: Fraction) -> Document:
+def draw_grading(drawing: Drawing, name: str, points: Fraction) -> Document:
     """Return the keys of a criterion that a person grades in steps, and note that units report it under its *name*."""
     step = drawing.tape.of((Fraction(1), Fraction(1, 2), Fraction(1, 4)))
     drawing.quantities[name] = Quantity(Unit.POINTS, 0, points, decimals=None, step=step)

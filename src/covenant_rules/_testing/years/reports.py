@@ -87,6 +87,8 @@ def _draw_decisions(
         name = id_at_period(node["id"], tape.of(periods))
         if "not_applicable" in node and tape.one_in(3):
             yield report_row(unit, f"not_applicable:{name}", "yes", REASON)
+        elif "valid" in node:  # points outside its dates would be refused
+            continue
         elif tape.one_in(12):
             most = LEEWAY * node["points"]
             points = min(max(tape.number(-1, 5), -most), most)

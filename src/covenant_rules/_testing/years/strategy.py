@@ -22,7 +22,13 @@ from covenant_rules._testing.years.figures import (
     add_whole,
 )
 from covenant_rules._testing.years.links import draw_linked_year
-from covenant_rules._testing.years.periods import divide_into_halves, with_rules_for_periods
+from covenant_rules._testing.years.period_rules import add_rules_for_periods
+from covenant_rules._testing.years.periods import (
+    change_the_staff,
+    divide_into_periods,
+    is_asked_for,
+    with_days_of_mergers,
+)
 from covenant_rules._testing.years.policy import draw_policy
 from covenant_rules._testing.years.registrations import draw_registrations
 from covenant_rules._testing.years.reports import draw_reports
@@ -96,44 +102,56 @@ def draw_year(  # noqa: PLR0913  (the options of `bloc_years`)
 ) -> BlocYear:
     """Draw one year of `bloc_years`, of up to *largest* contents of up to *largest* criteria.
 
-    A year that is decided *by_period* has classes for its half-years, and may change its table and merge units in July.
+    A year that is decided *by_period* has classes for its months, quarters or half-years. Its table, rules, posts,
+    groups and units may change meanwhile. Without the feature "awards", it has just the rules that go with those.
     """
     drawing = Drawing(tape, registry, frozenset(without))
     covenant = draw_covenant(drawing, largest)
     if by_period:
-        divide_into_halves(drawing, covenant)
+        divide_into_periods(drawing, covenant)
     registrations = draw_registrations(drawing, covenant, units or 2 + tape.below(3))
-    rows, tasks = draw_reports(drawing, covenant, registrations["units"])
+    reporters = registrations["units"]
+    if by_period:
+        change_the_staff(drawing, covenant, registrations["units"])
+        reporters = with_days_of_mergers(covenant, registrations["units"])
+    rows, tasks = draw_reports(drawing, covenant, reporters)
     if mid_year:
         # A second, independent set of reports serves as the mid-year review.
-        early_rows, early_tasks = draw_reports(drawing, covenant, registrations["units"])
+        early_rows, early_tasks = draw_reports(drawing, covenant, reporters)
         rows = _at_stage("half_year", early_rows) + _at_stage("final", rows)
         tasks = _at_stage("half_year", early_tasks) + _at_stage("final", tasks)
     awards = None
-    if by_period or drawing.uses("awards", once_in=2):
+    if drawing.uses("awards", once_in=1 if by_period else 2):
         awards = draw_policy(drawing, covenant, registrations["units"])
-    year = BlocYear(covenant, registrations, awards, rows, tasks, registry)
     if by_period:
-        year = with_rules_for_periods(drawing, year)
-    # These rarer features are worked into the finished year.
-    if drawing.uses("figures", once_in=3):
-        add_figures(drawing, year)
-    if drawing.uses("parts", once_in=4):
-        year = add_whole(drawing, year)
-    if drawing.uses("shorthand", once_in=4):  # that feature covers rare keys too
-        covenant["rounding"]["and_total"] = True
-        covenant["themed"] = True
-    # This figure only breaks ties or decides an award. It may be a computed one: a rank in the bloc.
-    if not linked and drawing.uses("computed", once_in=2):
-        year = add_deciding_figure(drawing, year)
+        rows = [row for row in rows if is_asked_for(row, covenant, reporters)]
+        awards = add_rules_for_periods(drawing, covenant, reporters, awards)
+    year = BlocYear(covenant, registrations, awards, rows, tasks, registry)
+    year = _with_rarer_features(drawing, year, linked=linked)
     if linked:
         year = draw_linked_year(tape, year)
     if not complete:
         year = withhold(tape, year)
     # It comes with other rare keys, and has no draw of its own, so that each seed keeps the rest of its year.
-    if not linked and "scale" in covenant and covenant["rounding"]["decimals"] == 1:
+    has_rare_keys = "scale" in covenant and covenant["rounding"]["decimals"] == 1
+    if has_rare_keys and not linked and not by_period:
         year = add_information(year)
     return without_void_decisions(year)
+
+
+def _with_rarer_features(drawing: Drawing, year: BlocYear, *, linked: bool) -> BlocYear:
+    """Return the finished *year* with perhaps computed figures, a whole, rare keys and a deciding figure."""
+    if drawing.uses("figures", once_in=3):
+        add_figures(drawing, year)
+    if drawing.uses("parts", once_in=4):
+        year = add_whole(drawing, year)
+    if drawing.uses("shorthand", once_in=4):  # that feature covers rare keys too
+        year.covenant["rounding"]["and_total"] = True
+        year.covenant["themed"] = True
+    # This figure only breaks ties or decides an award. It may be a computed one: a rank in the bloc.
+    if not linked and drawing.uses("computed", once_in=2):
+        year = add_deciding_figure(drawing, year)
+    return year
 
 
 def _at_stage(stage: str, rows: list[Row]) -> list[Row]:

@@ -11,7 +11,7 @@ from typing import Any
 
 from attrs import field, frozen
 
-from covenant_rules._compiler.documents.in_memory import to_yaml_text
+from covenant_rules._compiler.documents.in_memory import Given, to_yaml_text
 from covenant_rules._engine.compiled.bloc import Bloc
 from covenant_rules._engine.compiled.switches import id_at_period
 from covenant_rules._engine.model.values import scalar_text
@@ -95,6 +95,17 @@ class BlocYear:
         write_rows(folder / "reports" / "figures.csv", self.rows)
         write_rows(folder / "reports" / "tasks.csv", self.tasks)
         return folder
+
+
+def load_without_lints(year: BlocYear) -> Bloc:
+    """Load a year without the advice on its covenant, which is slow and has tests of its own."""
+    names = ("covenant", "registrations", "reports", "awards", "links")
+    parts: dict[str, Any] = {
+        name: Given(name, part) for name in names if (part := getattr(year, name))
+    }
+    sources = {name: load_without_lints(source) for name, source in year.sources.items()}
+    files = year_files.Files(**parts, sources=sources)
+    return loader.inspect_files(files, year.registry, wants_advice=False).require_bloc()
 
 
 def report_row(unit: str, measure: str, value: str | Fraction, note: str = "") -> Row:

@@ -1,0 +1,16 @@
+"""Runs the laws that `change_laws.py` states, on the first of their years; `tests.properties.campaign` runs more."""
+
+import pytest
+from tests.properties.change_laws import LAWS
+from tests.properties.effort import examples
+
+from covenant_rules._testing.years.strategy import seeded_tape
+
+pytestmark = pytest.mark.slow
+
+
+@pytest.mark.parametrize("law", LAWS)
+def test_a_law_of_changes_holds(law):
+    for seed in range(examples(300) * 2 // 3):
+        print(f"seed {seed}")  # pytest shows it after a failure
+        law(seeded_tape(seed))
