@@ -64,7 +64,7 @@ class Question:
     names: tuple[str, ...] = ()
     decimals: int = DECIMALS
     title: str = ""
-    ceiling: int | None = None
+    ceiling: Fraction | None = None
 
     @property
     def kind(self) -> str:
