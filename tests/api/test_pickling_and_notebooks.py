@@ -49,7 +49,6 @@ def detailed_values(tmp_path):
         criterion, cr.Content("1", "Một", 4, [criterion]), cr.Line(award="core.graded"), cr.Measure("Số vụ"),
         bloc.awards, cr.questions(bloc, "so-a")[0], cr.compare_editions(bloc, bloc), cr.TableColumns(), steps[0],
         cr.import_table("TT;Nội dung;Điểm\n1;Dự họp;4\n2;Gửi báo cáo;6".encode()),
-        cr.RuleSummary("taking", "These rows take points", "Each case costs points.", ("1 case: 3 points",)),
         batch, awards, awards.awards[0], awards.awards[0].quota, awards.ballots[0], awards.elections[0], bloc.awards.classes[0],
     ]  # fmt: skip
 

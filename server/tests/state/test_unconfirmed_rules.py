@@ -204,3 +204,13 @@ def test_a_table_without_any_rule_is_named_and_opens_no_row(any_database, databa
     assert "“How it is scored” chỉ được in lên phiếu" in page.text
     assert "Two off for each late one" in page.text
     assert "dòng chưa rõ" not in page.text
+
+
+def test_a_wrong_row_leaves_the_group_with_one_box_once_it_is_corrected(any_database, database):
+    head, bloc = open_table("Quá hạn;10;Tính theo tỷ lệ hồ sơ quá hạn", "Đúng hạn;10;Tỷ lệ x 10")
+    assert "Dòng ấy sẽ rời nhóm này" in head.get("setup/open-rows").text
+
+    head.change("setup/criteria/1", {"way": "entered", "row-0": "on"})
+    assert len(head.get("setup/open-rows").main.find_class("read-rule")) == 1
+    head.change("setup/open-rows", {"row-scaled": "on"})
+    assert Snapshot.of(bloc.round).rules.unconfirmed == ()

@@ -19,7 +19,7 @@ TABLE = [
 
 
 def summaries(words):
-    return cr.summarise_rules(cr.load(imported("10", words).definition()), language="en")
+    return cr.describe_rules(cr.load(imported("10", words).definition()), ["1"], language="en", in_groups=True)
 
 
 @pytest.mark.parametrize(
@@ -37,9 +37,9 @@ def summaries(words):
 def test_a_summary_says_which_way_the_points_go(words, group, effect, points):
     summary = summaries(words)["1"]
 
-    assert summary.group == group
-    assert effect in summary.effect
-    assert [int(example.split()[-2]) for example in summary.examples] == points
+    assert summary["group"] == group
+    assert effect in summary["effect"]
+    assert [int(example.split()[-2]) for example in summary["examples"]] == points
 
 
 @pytest.mark.parametrize("words", ["", "Cứ 02 vụ trừ 1 điểm", "Mỗi lần muộn trừ 1 điểm. Bỏ trực trừ 2 điểm."])

@@ -266,7 +266,7 @@ def test_a_penalty_belongs_to_the_part_in_its_line():
 )
 def test_a_penalty_that_may_be_for_all_parts_is_shown_in_full(text):
     bloc = cr.load(imported("10", text).definition())
-    assert (bloc.covenant.unconfirmed, cr.summarise_rules(bloc)) == (("1",), {})
+    assert (bloc.covenant.unconfirmed, cr.describe_rules(bloc, ["1"], in_groups=True)) == (("1",), {})
 
 
 WRAPPED = "TT|Nội dung|Điểm chuẩn|Điểm đạt\n1|Chăm sóc cây¶xanh ven đường|6|5\n2|Dự họp¶giao ban|4|4"

@@ -17,4 +17,5 @@ def test_a_typing_mistake_is_not_sorted_out_of_sight(points, is_open):
     definition = cr.import_table(table.encode()).definition()
 
     assert ("rise and fall" in str(definition)) is is_open
-    assert ("1" in cr.summarise_rules(cr.load(definition))) is not is_open  # a doubt is shown in full
+    is_one_line = "1" in cr.describe_rules(cr.load(definition), ["1"], in_groups=True)
+    assert is_one_line is not is_open

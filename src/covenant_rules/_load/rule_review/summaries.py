@@ -28,7 +28,7 @@ _FIRST_CASES = (Fraction(0), Fraction(1), Fraction(2))
 
 @frozen
 class RuleSummary:
-    r"""What a rule with one question does, briefly enough for one line.
+    """What a rule with one question does, briefly enough for one line.
 
     Attributes:
         group: `giving` if cases or a yes earn points, `taking` if they cost points, and `scaled` for levels, bands
@@ -36,12 +36,6 @@ class RuleSummary:
         heading: what to check in all rules of that group.
         effect: a sentence that says which way the points go.
         examples: answers with their points.
-
-    >>> import covenant_rules as cr
-    >>> covenant = cr.import_table("TT;Nội dung;Điểm\n1;Dự họp;4".encode()).definition()
-    >>> bloc = cr.load(cr.apply_wording(covenant, "1", "Mỗi lần vắng trừ 1 điểm"))
-    >>> cr.summarise_rules(bloc, language="en")["1"].examples
-    ('0 cases: 4 points', '1 case: 3 points', '2 cases: 2 points', '4 cases or more: 0 points')
     """
 
     group: Group

@@ -6,9 +6,9 @@ The worksheet Review and the server both show these.
 from __future__ import annotations
 
 from collections.abc import Iterable, Iterator, Mapping
-from typing import Any
+from typing import Any, Literal, overload
 
-from attrs import frozen
+from attrs import asdict, frozen
 
 from covenant_rules._common.arguments import require_type
 from covenant_rules._common.language import Language, say
@@ -20,7 +20,7 @@ from covenant_rules._load.definition import definition
 from covenant_rules._load.rule_review.alone import scorer_of
 from covenant_rules._load.rule_review.examples import example_texts
 from covenant_rules._load.rule_review.states import verdict_on
-from covenant_rules._load.rule_review.summaries import RuleSummary, summary_of
+from covenant_rules._load.rule_review.summaries import summary_of
 from covenant_rules._load.rule_text.reading import reading_of
 from covenant_rules._load.rule_text.typed import scored_criteria
 
@@ -34,9 +34,21 @@ class RuleDescription:
     examples: str
 
 
+@overload
 def describe_rules(
-    bloc: Bloc, criteria: Iterable[str], *, language: Language = "vi"
-) -> dict[str, str]:
+    bloc: Bloc,
+    criteria: Iterable[str],
+    *,
+    language: Language = "vi",
+    in_groups: Literal[False] = False,
+) -> dict[str, str]: ...
+@overload
+def describe_rules(
+    bloc: Bloc, criteria: Iterable[str], *, language: Language = "vi", in_groups: Literal[True]
+) -> dict[str, dict[str, Any]]: ...
+def describe_rules(
+    bloc: Bloc, criteria: Iterable[str], *, language: Language = "vi", in_groups: bool = False
+) -> dict[str, str] | dict[str, dict[str, Any]]:
     r"""Return for each of these *criteria* what a person needs to confirm its rule, as the worksheet Review shows it.
 
     That is the office's words, how they were read, and examples. An id that names no criterion is left out.
@@ -57,6 +69,13 @@ def describe_rules(
     0 cases: 4 points
     1 case: 3 points
     2 cases: 3 points
+
+    A rule that was read backwards stands out among others that do the same. So *in_groups* gives a dict for each open
+    rule that fits on one line: its `group` (`giving`, `taking` or `scaled`), that group's `heading`, its `effect` and
+    its `examples`. A rule with a doubt or with several questions is then left out; show it in full.
+
+    >>> cr.describe_rules(bloc, ["1"], in_groups=True)["1"]["group"]
+    'taking'
     """
     require_type(bloc, Bloc, "bloc")
     wanted = set(criteria)
@@ -66,45 +85,34 @@ def describe_rules(
     written = definition(bloc)["covenant"]
     measures = written.get("measures") or {}
     all_values = scored_criteria(written["contents"])
+    pairs = zip(covenant.criteria, all_values, strict=True)
+    chosen = [(criterion, values) for criterion, values in pairs if criterion.id in wanted]
+    if in_groups:
+        return dict(_summaries(chosen, covenant, language))
     texts = {}
-    for criterion, values in zip(covenant.criteria, all_values, strict=True):
-        if criterion.id in wanted:
-            rule = describe_rule(criterion, values, covenant, measures, language)
-            parts = {
-                "wording": criterion.wording or criterion.title.vi,
-                "reading": rule.reading,
-                "examples": rule.examples,
-            }
-            texts[criterion.id] = "\n\n".join(
-                f"{say(f'rule_review.{head}', language)}:\n{text}"
-                for head, text in parts.items()
-                if text
-            )
+    for criterion, values in chosen:
+        rule = describe_rule(criterion, values, covenant, measures, language)
+        parts = {
+            "wording": criterion.wording or criterion.title.vi,
+            "reading": rule.reading,
+            "examples": rule.examples,
+        }
+        texts[criterion.id] = "\n\n".join(
+            f"{say(f'rule_review.{head}', language)}:\n{text}"
+            for head, text in parts.items()
+            if text
+        )
     return texts
 
 
-def summarise_rules(bloc: Bloc, *, language: Language = "vi") -> dict[str, RuleSummary]:
-    r"""Return, by the id of its criterion, a summary of each rule that waits only for a look at what it does.
-
-    Show them by their `group`, so that a rule which was read backwards stands out. A rule with a doubt or with several
-    questions has no summary; `describe_rules` shows it in full.
-
-    >>> import covenant_rules as cr
-    >>> table = "TT;Nội dung;Điểm;Cách chấm\n1;Dự họp;4;Mỗi lần vắng mất 1 điểm"
-    >>> bloc = cr.load(cr.import_table(table.encode()).definition())
-    >>> cr.summarise_rules(bloc, language="en")["1"].heading
-    'These rows GIVE points; check that none should take them'
-    """
-    require_type(bloc, Bloc, "bloc")
-    covenant = bloc.covenant
-    all_values = scored_criteria(definition(bloc)["covenant"]["contents"])
-    summaries = {}
-    for criterion, values in zip(covenant.criteria, all_values, strict=True):
-        if criterion.caution:  # only such a criterion can be open
-            verdict = verdict_on(criterion, values, covenant)
-            if summary := summary_of(criterion, verdict, covenant, language):
-                summaries[criterion.id] = summary
-    return summaries
+def _summaries(
+    criteria: Iterable[tuple[Criterion, Mapping[str, Any]]], covenant: Covenant, language: Language
+) -> Iterator[tuple[str, dict[str, Any]]]:
+    """Yield the id and the summary of each of these *criteria* that has one; each comes with its written values."""
+    for criterion, values in criteria:
+        verdict = verdict_on(criterion, values, covenant)
+        if summary := summary_of(criterion, verdict, covenant, language):
+            yield criterion.id, asdict(summary)
 
 
 def describe_rule(
