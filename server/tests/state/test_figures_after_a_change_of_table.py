@@ -6,6 +6,7 @@ import covenant_rules as cr
 import pytest
 import yaml
 from covenant_rules import model as m
+from django.test import Client
 
 from covenant_rules_server.models import Round
 from covenant_rules_server.services import years
@@ -89,3 +90,15 @@ def test_figures_from_before_the_change_hold_up_their_quarter_until_the_new_ones
     office.fill("q3", {"an": 90}, keys=("1", "3"))
     assert not what_to_mend(office.snapshot("q3"))
     assert office.today("q3") == {"an": (90, None)}
+
+
+@pytest.mark.parametrize(
+    ("row", "code"), [({"agreed:work": 34, "note": "hội nghị"}, "E583"), ({"work@q3": 64, "tasks@q3": None}, "E584")]
+)
+def test_the_interface_for_programs_refuses_them_too(row, code):
+    figures = {f"{name}@{period}": value for period, own in FIGURES.items() for name, value in own.items()}
+    body = {"covenant_object": cr.definition(cr.load(COVENANT))["covenant"], "rows": [{"unit": "an"} | figures | row]}
+
+    answer = Client().post("/api/v1/score", body, content_type="application/json")
+
+    assert [problem["code"] for problem in answer.json()] == [code]
