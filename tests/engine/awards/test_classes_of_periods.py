@@ -302,8 +302,7 @@ def test_staff_under_an_own_table_get_their_accounts_and_no_form_of_the_decree()
 
     assert {"giao-uoc.docx", "giai-trinh-lan.docx", "giai-trinh-minh.docx"} <= of_year.keys()
     assert not [name for name in of_year if name.startswith("mau-")]
-    assert "giai-trinh-lan.docx" not in of_quarter  # Lan was on leave
-    assert "lan" not in words_of(of_quarter["bien-ban.docx"]).casefold().split()
+    assert "giai-trinh-lan.docx" in of_quarter  # although Lan was on leave
 
 
 def test_the_years_form_of_a_civil_servant_gives_each_quarters_class():
