@@ -60,12 +60,17 @@ def test_an_offices_sentence_among_fixed_ones_is_open():
         ("Nộp chậm trừ 2 điểm", 1_000),
         ("Mỗi mô hình được 2 điểm", 1_000),
         (f"{EACH}. Mỗi sáng kiến cộng 1 điểm, tối đa 3 điểm", 1_000),
-        (f"{EACH}. Mỗi sáng kiến cộng 1 điểm", 100),
     ],
 )
-def test_an_import_allows_many_cases_unless_each_earns_more(words, most_cases):
+def test_an_import_allows_many_cases_of_a_penalty_or_a_capped_gain(words, most_cases):
     *_, last_count = imported("10", words).definition()["measures"].values()
     assert last_count["high"] == most_cases
+
+
+def test_a_gain_without_a_cap_allows_few_cases():
+    table = "TT;Nội dung;Điểm;Cách chấm\nI;Chung;5\n1;Họp;5\nII;Điểm cộng\n2;Sáng kiến;;Mỗi sáng kiến cộng 1 điểm"
+    *_, count = cr.import_table(table.encode()).definition()["measures"].values()
+    assert (count["unit"], count["high"]) == ("count", 100)
 
 
 def test_the_101st_case_of_a_penalty_is_scored():

@@ -42,7 +42,7 @@ def imported_documents(drawing, write=as_docx):
 def covenant_with(*documents):
     table = "TT|Nội dung|Điểm|Cách chấm\n1|Báo cáo|40|Mỗi báo cáo chậm trừ 2 điểm\n2|Kế hoạch|60|"
     covenant = cr.import_table(as_csv(rows_of(table))).definition() | {"edition": "2025"}
-    reports = criteria_of(covenant)[0]
+    reports = next(criteria_of(covenant))
     reports["review"] = {"confirmed": reports["review"]["read"]}
     for criterion, text in zip(criteria_of(covenant), documents, strict=False):
         criterion["documents"] = text
