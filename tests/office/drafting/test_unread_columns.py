@@ -74,7 +74,7 @@ def test_a_table_without_any_rule_names_its_skipped_column_and_prints_its_words(
     bloc = cr.load(draft.covenant.encode(), registrations=draft.registrations.encode())
     rows = [row for page in cr.questions(bloc, "don-vi-1") for row in page.rows if row.kind == "criterion"]
 
-    assert [(one.code, one.values["column"].en) for one in draft.diagnostics] == [("W994", header)]
+    assert [(one.code, one.values["column"].en) for one in draft.diagnostics] == [("W996", header)]
     assert [words in row.how for words, row in zip(ENGLISH, rows, strict=True)] == [True, True]
     assert (bloc.covenant.unconfirmed, bloc.warnings) == ((), ())
 

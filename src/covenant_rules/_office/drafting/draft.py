@@ -71,7 +71,7 @@ COLUMN_NOT_APPLIED = "W960"
 LIST_OF_RESULTS = "E962"
 PAGES_SKIPPED = "W973"
 RULE_OUTSIDE = "W974"
-NO_RULE_READ = "W994"
+NO_RULE_READ = "W996"
 POINTS_MENTIONED = "W988"
 
 KINDS = (".docx", ".doc", ".pdf", ".xlsx", ".xls", ".ods", ".csv")
