@@ -150,4 +150,5 @@ def test_a_person_reads_nothing_of_a_colleague(own):
     answers = answers_to(sample.people["c"], sample)
     secrets = [NAMES["a"], NAMES["b"]] if own == 97 else [NAMES["a"], NAMES["b"], "98,2"]
     assert [url for url, text in answers.items() if any(secret in text for secret in secrets)] == []
-    assert "nhiều hơn số lượng tối đa" in answers[f"/results/{Publication.objects.get().pk}/units/c/paper"]
+    reason = "ngang nhau ở suất cuối" if own == 97 else "nhiều hơn số lượng tối đa"
+    assert reason in answers[f"/results/{Publication.objects.get().pk}/units/c/paper"]
