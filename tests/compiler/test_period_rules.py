@@ -205,3 +205,10 @@ def test_a_period_takes_ready_conditions_and_quotas():
     assert [condition.id for condition in first.conditions] == ["police.title_not_barred"]
     assert first.measures
     assert all(name.endswith("@q1") for name in first.measures)
+
+
+@pytest.mark.parametrize("name", ["q4", "Quý IV", "Quý 4", "Quý 4/2026"])
+def test_among_reads_a_period_as_of_does(name):
+    policy = counting(m.InPeriods("top", count=1, among=[name]), m.PeriodRules(ladder()))
+
+    assert classes(year(policy, lan=[92, 99, 99, 99], minh=[99, 99, 99, 80])) == {"lan": "top", "minh": "good"}

@@ -166,6 +166,13 @@ def school_year(first):
     return [*m.periods_of(first)[8:], *m.periods_of(first + 1)[:5]]
 
 
+def days_of_january(first, last):
+    return [m.Period("t1", "January", valid=m.Dates(date(2026, 1, first), date(2026, 1, last)))]
+
+
+(JANUARY_FROM_THE_FIFTH,) = days_of_january(5, 31)
+
+
 def from_december(year):
     return [m.periods_of(year - 1)[-1], *m.periods_of(year)[:-1]]
 
@@ -183,6 +190,8 @@ def from_december(year):
         ((MONTHS_OF_2026, "2026"), (UNDATED, "2026"), True),
         ((MONTHS_OF_2026, "1"), (MONTHS_OF_2026[::-1], "2"), True),
         ((MONTHS_OF_2026[:-1], "1"), (from_december(2026), "2"), True),
+        ((MONTHS_OF_2026, "2026"), ([JANUARY_FROM_THE_FIFTH, *MONTHS_OF_2026[1:]], "2026-2"), True),
+        ((days_of_january(1, 7), "2026"), (days_of_january(8, 14), "2026"), False),
         ((UNDATED, "2026"), (UNDATED, "2027"), False),
         ((UNDATED, "QD-2045-2026"), (UNDATED, "QD-2045-2027"), False),
         ((UNDATED, "2026"), (m.periods_of(2027), "2026"), False),

@@ -473,3 +473,14 @@ def test_a_scenario_varies_a_criterion_only_in_its_own_quarters():
 
     assert scenarios.shares("mai") == {1: Fraction(1, 2), 2: Fraction(1, 2)}
     assert cr.what_if(bloc, [cr.Assumption("standard", "tasks", [60, 65])]).shares("lan") == {1: 1}
+
+
+def test_a_newcomer_owes_no_target_for_a_criterion_that_ended_before_she_came():
+    settings = {"target": "registered", "exceed": "stop"}
+    sales = m.Criterion("sales", "Sales", 100, rule="core.proportional", with_=settings, valid=OLD)
+    measures = {"sales": m.Measure("Sales", "count", low=0, high=99)}
+    covenant = cr.covenant_of("Staff", [sales, mark("work", 100, valid=NEW)], measures=measures, **YEAR)
+    units = [m.Registration("lan", "Lan"), m.Registration("ha", "Hà", active=NEW)]
+
+    warnings = cr.load(covenant, registrations=units).warnings
+    assert [each.values["unit"].en for each in warnings if each.code == "W410"] == ["lan"]

@@ -111,6 +111,15 @@ def test_leave_and_the_time_before_joining_add_nothing():
     assert total(linked(table(), source([*late_in(q2=1, q4=3), leave], units=[newcomer]), summing())) == 30 - 8
 
 
+def test_a_quarter_of_exemption_adds_nothing_although_its_figure_stands():
+    late = m.Criterion("late", "Late", 30, rule="core.declining", with_={"each": 2}, not_applicable="full")
+    criteria = [m.Criterion("base", "Base", 50, rule="core.full"), late]
+    covenant = cr.covenant_of("Table", criteria, periods=QUARTERS, measures={"late": COUNT})
+    exemption = {"unit": "lan", "not_applicable:late@q3": "yes", "note": "Flood"}
+
+    assert total(linked(table(), source([*WHOLE_YEAR, exemption], covenant), summing())) == 30 - 2 * (1 + 3)
+
+
 def test_an_awaited_quarter_leaves_a_range():
     assert total(linked(table(), source(WHOLE_YEAR[:3]), summing())) == (0, 30 - 6)
 

@@ -13,6 +13,7 @@ from covenant_rules._engine.formula.quantity import Measure, Unit
 from covenant_rules._engine.model.links import Link, Links, Over, Take
 from covenant_rules._engine.model.terms import Unknown
 from covenant_rules._engine.scoring.evidence import UnitEvidence, evidence_of
+from covenant_rules._engine.scoring.participation import is_read_in
 from covenant_rules._engine.scoring.period_names import term_written
 from covenant_rules._engine.scoring.periods import Term
 from covenant_rules._engine.scoring.standing import Standings
@@ -77,10 +78,12 @@ def _addend(
     measure: str, period: str | None, figure: Interval, evidence: UnitEvidence, *, is_combined: bool
 ) -> Interval | None:
     """Return what the *figure* of one period adds to a sum; None if it is lacking for good."""
+    lines = evidence.participation.lines_using(measure, period) or []
+    if not lines and is_read_in(period, measure, evidence.shared_covenant):
+        return NO  # the unit is exempt, whatever it reported
     if figure.exact is not None or is_awaited(measure, period, evidence, is_combined=False):
         return figure
     # A blank bonus or penalty counted as none in its period, and so did a line that did not apply.
-    lines = evidence.participation.lines_using(measure, period) or []
     if all(line.effect is not Effect.AWARD and line.when_missing is Unknown.ZERO for line in lines):
         return NO
     is_open = is_combined and is_awaited(measure, period, evidence, is_combined=True)
