@@ -4,7 +4,7 @@ Each draws its year from a tape.
 """
 
 import json
-from contextlib import redirect_stderr, redirect_stdout
+from contextlib import redirect_stdout
 from copy import deepcopy
 from io import StringIO
 from pathlib import Path
@@ -13,6 +13,7 @@ from tempfile import TemporaryDirectory
 
 import yaml
 from attrs import evolve
+from tests.office.output.reading import printed
 from tests.properties import dated_years as years
 from tests.properties import paper_figures
 from tests.properties.dated_years import all_results, assert_equal, copy_of, dicts_in, draw_dated_year, terms_of
@@ -23,6 +24,7 @@ import covenant_rules as cr
 from covenant_rules._load.loader import inspect_files
 from covenant_rules._load.year_files import Files
 from covenant_rules._office.cli import run
+from covenant_rules._office.terminal.impact import print_impact
 from covenant_rules._testing.years.covenant import nodes_of
 from covenant_rules._testing.years.drawing import REASON
 from covenant_rules._testing.years.period_rules import rules_by_term
@@ -33,12 +35,8 @@ TOTAL_DOES_NOT_FOLLOW = "E543"
 THE_SAME = "The two editions are the same."
 
 
-def command(*words):
-    """Run `covenant-rules`, and return what it prints."""
-    with redirect_stdout(StringIO()) as output, redirect_stderr(StringIO()) as errors:
-        code = run([*map(str, words), "--lang", "en"])
-    assert code == 0, errors.getvalue()
-    return output.getvalue()
+def load_folder(folder, year):
+    return inspect_files(Files.of(folder), year.registry, wants_advice=False).require_bloc()
 
 
 # 1. A change that changes nothing
@@ -335,11 +333,12 @@ def the_workbook_of_sheet_decides_alike(tape):
     year = with_pooled_names(draw_dated_year(tape), tape)
     with TemporaryDirectory() as name:
         folder = year.write(Path(name, "year"))
-        command("sheet", folder, "--out", Path(name, "covenant.xlsx"))
+        with redirect_stdout(StringIO()):
+            assert run(["sheet", str(folder), "--out", f"{name}/covenant.xlsx"]) == 0
         for path in list(folder.glob("*.yaml")):
             path.unlink()
         Path(name, "covenant.xlsx").move_into(folder)
-        bloc = inspect_files(Files.of(folder), year.registry, wants_advice=False).require_bloc()
+        bloc = load_folder(folder, year)
     assert_equal(all_results(year), all_results(year, bloc), "the workbook decided")
 
 
@@ -349,25 +348,25 @@ def the_workbook_of_sheet_decides_alike(tape):
 def diff_says_the_same_only_of_the_same(tape):
     """`diff` calls two editions the same only if every period's results are, and always if only their layout differs."""
     year = draw_dated_year(tape, ["parts"])
-    edited = tape.of(EDITS)(copy_of(year), tape)
+    old, edited = load(year), load(tape.of(EDITS)(copy_of(year), tape))
+    if THE_SAME in diff(old, edited):
+        for term in (*period_ids(year.covenant), *terms_of(year), None):
+            results = (years.results_of(cr.score(bloc, period=term)) for bloc in (old, edited))
+            assert_equal(*results, f"the same, but not in {term}")
+
     with TemporaryDirectory() as name:
-        old = year.write(Path(name, "old"))
-        if results_of_every_period(year) != results_of_every_period(edited):
-            assert THE_SAME not in command("diff", old, edited.write(Path(name, "edited"))), (
-                "other results are the same"
-            )
-        rewritten = year.write(Path(name, "rewritten"))
-        for path in rewritten.glob("*.yaml"):
-            document = yaml.load(path.read_text(encoding="utf-8"), yaml.BaseLoader)
-            text = yaml.safe_dump(document, allow_unicode=True, indent=4, default_flow_style=None, sort_keys=False)
+        folder = year.write(Path(name))
+        written = load_folder(folder, year)
+        for path in folder.glob("*.yaml"):
+            document = yaml.load(path.read_text(encoding="utf-8"), yaml.CBaseLoader)
+            text = yaml.dump(document, None, yaml.CSafeDumper, default_flow_style=None, indent=4, sort_keys=False)
             path.write_text(f"# As agreed in January.\n\n{text}", encoding="utf-8")
-        assert THE_SAME in command("diff", old, rewritten), "layout is a difference"
+        assert THE_SAME in diff(written, load_folder(folder, year)), "layout is a difference"
 
 
-def results_of_every_period(year):
-    bloc = load(year)
-    terms = dict.fromkeys([*period_ids(year.covenant), *terms_of(year), None])
-    return [years.results_of(cr.score(bloc, period=term)) for term in terms]
+def diff(old, new):
+    """Return what the command prints for two loaded editions."""
+    return printed(print_impact, cr.compare_editions(old, new), "en")
 
 
 def with_other_limit(year, tape):
