@@ -4,7 +4,7 @@ Each draws its year from a tape.
 """
 
 import json
-from contextlib import redirect_stdout
+from contextlib import redirect_stderr, redirect_stdout
 from copy import deepcopy
 from io import StringIO
 from pathlib import Path
@@ -275,7 +275,7 @@ def with_reports_of_next_year(following, year, figures):
     following = years.with_facts(copy_of(following), violations=[])
     signed = {unit["unit"]: unit for unit in year.registrations["units"]}
     for unit in following.registrations["units"]:
-        again = ("signed", "slots", "targets", "ranked", "because")
+        again = ("signed", "slots", "targets", "ranked", "because", "ranked_in_periods")
         unit |= {key: value for key, value in signed[unit["unit"]].items() if key in again}
     names = {unit["unit"] for unit in following.registrations["units"]}
     # A measure that only an ended criterion read may be gone.
@@ -333,8 +333,8 @@ def the_workbook_of_sheet_decides_alike(tape):
     year = with_pooled_names(draw_dated_year(tape), tape)
     with TemporaryDirectory() as name:
         folder = year.write(Path(name, "year"))
-        with redirect_stdout(StringIO()):
-            assert run(["sheet", str(folder), "--out", f"{name}/covenant.xlsx"]) == 0
+        with redirect_stdout(StringIO()), redirect_stderr(StringIO()) as errors:
+            assert run(["sheet", str(folder), "--out", f"{name}/covenant.xlsx"]) == 0, errors.getvalue()
         for path in list(folder.glob("*.yaml")):
             path.unlink()
         Path(name, "covenant.xlsx").move_into(folder)

@@ -81,6 +81,8 @@ def small_year(year, period, present):
     for unit in small.registrations["units"]:
         if "post" in unit:
             unit["post"] = post_in(unit, period, year.covenant)
+        if unit.pop("ranked_in_periods", False):
+            del unit["ranked"], unit["because"]
         if unit.pop("merged_in", None) not in (None, period_ids(year.covenant)[0]):
             del unit["merged_from"]  # those ended before the period, and have no figures for it
     facts = small.awards["facts"] | {"groups": years.groups_in(small, period)}

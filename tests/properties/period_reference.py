@@ -49,6 +49,9 @@ class Reference:
             if term is not None and self.terms:
                 rows = [row for row in rows if not is_points_for_the_year(row)]
             documents = as_text([self.year.covenant, self.year.registrations])
+            for unit in documents[1]["units"]:
+                if term is not None and "ranked_in_periods" in unit:
+                    unit["ranked"] = "true"
             units = score(*documents, Reports(rows, self.year.tasks, NEVER_REPORTED), term and self.periods(term))
             self.scored[term] = {unit.name: unit for unit in units if unit.cards}
         return self.scored[term]

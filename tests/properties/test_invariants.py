@@ -69,8 +69,3 @@ def test_the_campaign_names_and_keeps_a_failing_year(monkeypatch, capsys, tmp_pa
 def test_an_indicator_goes_by_every_route(document, route, tmp_path):
     year = next(year for year in map(year_of, range(1000)) if "'indicator'" in str(getattr(year, document)))
     invariants.ROUTES[route](Run(year), tmp_path)
-
-
-def test_a_bonus_over_a_registered_target_lets_no_absurd_agreed_points_pass():
-    """Its bonus has no cap, and looks bounded only because the target is a per cent."""
-    assert list(campaign.check_seed(26, ["values_are_validated"], by_period=True)) == []

@@ -59,6 +59,18 @@ def test_a_content_that_may_be_rescaled_is_held_against_its_standard(row):
     assert outcome(terms, {"rate@t1": 85, "rate@t2": 85, row: 85}) == "E544"
 
 
+def test_a_bonus_over_a_registered_target_lets_no_absurd_agreed_points_pass():
+    """Its bonus has no cap, and looks bounded only because the target is a per cent."""
+    settings = {"target": "registered", "better": "lower", "each": 1, "per": 1, "steps_of": "whole"}
+    bonus = {"id": "saved", "bonus": "core.exceed_points", "with": settings, "from": {"actual": "rate"}}
+    terms = covenant(criterion(points=10, lines=[FULL, bonus]), measures={"rate": PERCENT})
+    units = [{"unit": "a", "title": "A", "targets": {"saved": {"target": 5}}}]
+    rows = [{"unit": "a", "rate": 4, "agreed:1.1": 150, "note": "Meeting"}]
+
+    with pytest.raises(cr.CovenantError, match="E544"):
+        cr.load(terms, registrations={"covenant": terms["covenant"], "units": units}, reports=rows)
+
+
 def test_the_refused_year_opens_with_its_points():
     with pytest.raises(cr.CovenantError, match=r"(?s)85 of `1\.1`.*-20\.\.20.*decimal mark") as refused:
         cr.load(work(FULL), **parts({"a": {"agreed:1.1": 85}}))

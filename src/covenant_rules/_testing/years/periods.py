@@ -184,6 +184,9 @@ def change_the_staff(drawing: Drawing, covenant: Document, units: Sequence[Docum
             unit["merged_in"] = first_period["id"]
         elif tape.one_in(6):
             unit["active"] = {"from": tape.of(later_periods)["valid"]["from"]}
+    for unit in units[::2]:
+        if "ranked" in unit:  # it has no rank in the year
+            unit["ranked_in_periods"] = True
 
     *others, successor = units
     former = [unit for unit in others[: 1 + tape.below(2)] if "merged_from" not in unit]
