@@ -168,3 +168,53 @@ def test_an_assumed_figure_may_bring_a_veto():
 
     assert scenario_and_concluded_classes(lines, vetoed="b")[0] == ["a", None, "b"]
     assert scenario_and_concluded_classes(lines, vetoed="b", assumed=one_case)[0] == [None, None, "b"]
+
+
+WORST = {"bloc": "maximum", "of": "cases"}
+TOO_MANY = {"veto": "core.banded", "with_": {"table": {">= 5": 1, "< 5": 0}}}
+
+
+@pytest.mark.parametrize(
+    ("line", "condition"),
+    [
+        (m.Line(penalty="core.per_case", with_={"each": 1}, from_={"count": "cases"}), "worst"),
+        (m.Line(**TOO_MANY, from_={"value": "worst"}), None),
+        (m.Line(**TOO_MANY, from_={"value": WORST}), None),
+    ],
+    ids=["condition", "veto on a computed measure", "veto on the bloc"],
+)
+def test_another_units_figure_may_cost_the_class(line, condition):
+    """With 9 cases at y, the worst of the bloc is 9, and so x loses class A although its total stays."""
+    measures = {"cases": m.Measure("Cases", "count", low=0, high=9)}
+    if condition or line.from_["value"] == "worst":
+        measures["worst"] = m.Measure("Worst", from_=WORST)
+    criteria = [m.Criterion("1", "Work", 100, rule="core.percentage"), m.Criterion("2", "Conduct", 0, lines=[line])]
+    top = {"when": [m.Measured("measure", "< 5", condition)], "otherwise": "next"} if condition else {}
+    awards = m.Awards(
+        compare="rounded", vetoed="b", classes=[m.ClassRule("a", "A", ">= 90", **top), m.ClassRule("b", "B", "< 90")]
+    )
+
+    def year(cases):
+        rows = [{"unit": "x", "1": 96, "cases": 0}, {"unit": "y", "1": 70, "cases": cases}]
+        return cr.load(cr.covenant_of("Staff", criteria, measures=measures), reports=rows, awards=awards)
+
+    assert [cr.conclude(cr.score(year(cases))).classes["x"] for cases in (0, 9)] == ["a", "b"]
+    assert what_if(year(0), [Assumption("evidence", "cases", [9], unit="y")]).classes("x") == [None]
+    assert what_if(year(0), [Assumption("standard", "1", [100])]).classes("x") == ["a"]
+
+
+def test_an_assumed_setting_may_switch_a_veto_on():
+    """The veto counts only where the penalty takes nothing off. At 0 for each case, that holds for y."""
+    penalty = m.Line(penalty="core.per_case", with_={"each": 1}, from_={"count": "cases"})
+    veto = m.Line(veto="core.per_case", with_={"each": 1}, from_={"count": "cases"}, only_if="2/1")
+    free = Assumption("setting", "2/1", [0], name="each")
+
+    named, concluded = scenario_and_concluded_classes([penalty, veto], vetoed="b", assumed=free)
+
+    assert (named[1], concluded[1]) == (None, "a")
+
+
+def test_an_assumed_float_is_read_as_a_computed_figure():
+    assert Assumption("weight", "1", [0.1 * 3, 9.35 - 8.55, 1 / 3]).values == (F(3, 10), F(4, 5), F(1, 3))
+    assert Assumption("threshold", "1", [80], at=0.07 * 1000).at == 70
+    assert steps(0.1 * 3, 0.7 - 0.2, 0.1) == (F(3, 10), F(2, 5), F(1, 2))

@@ -14,6 +14,7 @@ from collections.abc import Iterable, Iterator, Mapping, Sequence
 from enum import StrEnum
 from fractions import Fraction
 from functools import partial
+from math import isfinite
 from typing import Any, cast
 
 from attrs import evolve, field, frozen
@@ -45,8 +46,9 @@ from covenant_rules._engine.compiled.posts import Posts, parts_of_post, surplus_
 from covenant_rules._engine.compiled.switches import Role, id_at_period, split_variable_name
 from covenant_rules._engine.compiled.targets import targets_of
 from covenant_rules._engine.formula import tree
+from covenant_rules._engine.formula.computed_numbers import meant_fraction, round_to_float_precision
 from covenant_rules._engine.formula.interval import Interval
-from covenant_rules._engine.formula.quantity import ANY, Exact, Quantity, Unit, exact_as_written
+from covenant_rules._engine.formula.quantity import ANY, Exact, Quantity, Unit, to_exact_number
 from covenant_rules._engine.formula.ranges import range_of
 from covenant_rules._engine.formula.table import Table
 from covenant_rules._engine.formula.tree import (
@@ -90,8 +92,15 @@ class Assumed(StrEnum):
         raise ValueError(f"there is no assumption {value!r}; the kinds are: {', '.join(cls)}")
 
 
+def _number(value: Exact | float) -> Fraction:
+    """Return *value* as an exact number; a float loses its noise, as a figure in a report does."""
+    if isinstance(value, float) and isfinite(value):
+        return meant_fraction(round_to_float_precision(Fraction(value)))
+    return to_exact_number(value)
+
+
 def _exact(values: Iterable[Exact | float]) -> tuple[Fraction, ...]:
-    return tuple(dict.fromkeys(map(exact_as_written, values)))
+    return tuple(dict.fromkeys(map(_number, values)))
 
 
 @frozen
@@ -113,7 +122,7 @@ class Assumption:
     where: str = field(converter=key_text)
     values: tuple[Fraction, ...] = field(converter=_exact)
     name: str = ""
-    at: Fraction | None = field(default=None, converter=optional(exact_as_written))
+    at: Fraction | None = field(default=None, converter=optional(_number))
     unit: str | None = field(default=None, converter=optional(unit_id))
 
     def __repr__(self) -> str:
@@ -157,7 +166,7 @@ def steps(low: Exact | float, high: Exact | float, step: Exact | float = 1) -> t
     >>> steps(1, 2, "0.5")
     (Fraction(1, 1), Fraction(3, 2), Fraction(2, 1))
     """
-    first, last, width = map(exact_as_written, (low, high, step))
+    first, last, width = map(_number, (low, high, step))
     if width <= 0 or last < first:
         raise SpecError(diagnostic("E840", low=first, high=last, step=width))
     count = int((last - first) / width) + 1

@@ -6,15 +6,17 @@ change it. A fact such as a violation is the same in all scenarios, and is looke
 
 from __future__ import annotations
 
-from collections.abc import Iterator, Sequence
+from collections.abc import Iterable, Iterator, Sequence
 from collections.abc import Set as AbstractSet
 
 from covenant_rules._analysis.assumptions import Assumed, Assumption
 from covenant_rules._engine.awards.evaluate import VETOED, Evaluator, expand_named_conditions
 from covenant_rules._engine.awards.facts import Facts
 from covenant_rules._engine.compiled.covenant import Effect
+from covenant_rules._engine.compiled.switches import Role, split_variable_name
 from covenant_rules._engine.formula.interval import Interval
 from covenant_rules._engine.formula.table import Band
+from covenant_rules._engine.formula.tree import Node, symbols
 from covenant_rules._engine.model.conditions import (
     ANY,
     AllOf,
@@ -97,12 +99,9 @@ class ScenarioClasses:
     def _moved_by_scenarios(self, test: Condition) -> AbstractSet[str]:
         """Return the units for which a scenario may change the answer to a single *test*."""
         match test:
-            case Measured("measure"):
-                return {
-                    assumption.unit
-                    for assumption in self._assumptions
-                    if assumption.kind is Assumed.EVIDENCE and assumption.unit
-                }
+            case Measured("measure", _, str(name)):
+                computed = self._standings.covenant.computed.get(name.partition("@")[0])
+                return self._with_assumed_figures([computed.source.node] if computed else [])
             case Measured("months"):
                 return set()
             case Measured() | Marked("class" | "award"):
@@ -114,13 +113,28 @@ class ScenarioClasses:
         return set()
 
     def _may_move_veto(self, card: Scorecard) -> bool:
-        """Say whether an assumption is about a veto line, or about the figures or targets of a unit that has one."""
-        veto_lines = {line.id for line in card.filled.lines if line.effect is Effect.VETO}
-        return bool(veto_lines) and any(
-            assumption.where in veto_lines
-            or (
-                assumption.kind in (Assumed.EVIDENCE, Assumed.TARGET)
-                and assumption.unit in (None, card.unit)
-            )
+        """Say whether an assumption is about a veto line of a unit, or about what such a line reads."""
+        veto_lines = [line for line in card.filled.lines if line.effect is Effect.VETO]
+        if not veto_lines:
+            return False
+        # `only_if` looks at the points of other lines, which any assumption may move.
+        if any(line.only_if for line in veto_lines):
+            return True
+        if card.unit in self._with_assumed_figures(line.formula for line in veto_lines):
+            return True
+        ids = {line.id for line in veto_lines}
+        return any(
+            assumption.where in ids
+            or (assumption.kind is Assumed.TARGET and assumption.unit in (None, card.unit))
             for assumption in self._assumptions
         )
+
+    def _with_assumed_figures(self, formulas: Iterable[Node]) -> AbstractSet[str]:
+        """Return the units with an assumed figure; all units if *formulas* pass it on, as the bloc's mean does."""
+        units = {
+            assumption.unit
+            for assumption in self._assumptions
+            if assumption.kind is Assumed.EVIDENCE and assumption.unit
+        }
+        roles = {split_variable_name(symbol.name)[0] for symbol in symbols(*formulas)}
+        return self._units if units and Role.BLOC in roles else units
