@@ -180,6 +180,8 @@ STEP = Decimal("0.5")
         ("(round(abs(Decimal(n)) / 3, 1) - 5) // 2", "n"),
         ("(Decimal(n).quantize(Decimal(1)) ** 2 - 5) // 2", "n"),
         ("(Decimal(n) // 2 - 5) // 2", "n"),
+        ("(Decimal(7) // 2 - n) // 2", "n"),
+        ("(divmod(7, STEP)[0] - n) // 2", "n"),
         ("(Decimal(n) / (n - 60) if n else 0) // 2", "n"),
         ("(Decimal(int(n > 3)) - 5) // 2", "n"),
     ],

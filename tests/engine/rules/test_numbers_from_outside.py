@@ -9,6 +9,7 @@ from concurrent.futures import ThreadPoolExecutor
 from contextlib import closing
 from contextvars import ContextVar
 from dataclasses import dataclass
+from decimal import ROUND_HALF_EVEN, ROUND_HALF_UP, Decimal, localcontext
 from enum import Enum, StrEnum
 from threading import Barrier, local
 from types import MappingProxyType, SimpleNamespace
@@ -333,3 +334,18 @@ def test_four_offices_in_threads_load_score_record_and_verify_with_their_own_pri
 
     with ThreadPoolExecutor(len(prices)) as pool:
         assert list(pool.map(totals, prices)) == [{9}, {8}, {7}, {5}]
+
+
+@pytest.mark.parametrize("route", [by_load, by_evaluate])
+@pytest.mark.parametrize(
+    "price",
+    [lambda: Decimal("2.5").quantize(Decimal(1)), lambda: Decimal("2.5").to_integral_value()],
+    ids=["quantize", "integral"],
+)
+def test_a_decimal_is_rounded_by_the_context_of_its_load(route, price):
+    criterion, sector = criterion_with(price)
+    registry = cr.Registry.of(sector)
+
+    for rounding, points in ((ROUND_HALF_EVEN, 8), (ROUND_HALF_UP, 7), (ROUND_HALF_EVEN, 8)):
+        with localcontext(rounding=rounding):
+            assert route(criterion, registry) == points

@@ -63,9 +63,11 @@ def _flooring(name: str) -> Callable[..., Any]:
     def method(self: Written, other: Any) -> Any:
         result = exactly(self, other)
         has_decimal = result is not NotImplemented and (is_decimal(self) or is_decimal(other))
-        if has_decimal and (self < 0) != (other < 0):
+        if not has_decimal:
+            return result
+        if (self < 0) != (other < 0):
             note_negative_decimal()
-        return result
+        return Written(result).retyped(is_decimal=True)  # `//` of a `Decimal` gives no `int`
 
     return method
 
@@ -133,6 +135,9 @@ class Written(Fraction, MayBeDays):
 
     def __divmod__(self, other: Any) -> tuple[Any, Any]:
         return self // other, self % other
+
+    def __rdivmod__(self, other: Any) -> tuple[Any, Any]:
+        return other // self, other % self
 
     def as_plain_number(self) -> Written:
         """Return the same number, standing for neither a date nor a duration."""
