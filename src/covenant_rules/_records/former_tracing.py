@@ -1,6 +1,7 @@
 """Reads a rule as earlier releases did, so that their records and committed fingerprints still hold.
 
 Up to 0.26.0 annotations were evaluated late, so the rules of a loop got those of its last round.
+An alias beside a quantity also hid its type.
 Up to 0.24.0 two core rules had other formulas, and so had every rule that calls them.
 Up to 0.14.0 they only guessed how a rule spells its levels.
 Up to 0.4.0 a day equalled no date. Before 0.4.0 they traced the function itself: a float was no decimal, a level no
@@ -80,6 +81,12 @@ def former_readings(function: Callable[..., object]) -> Iterator[tuple[Reading, 
         reading = _read_or_none(function)
     if reading is not None:
         yield reading, MISSED_TARGET
+    # These come before the older manners, which may give the same formula but would name the wrong correction.
+    for corrections in ([KEPT_ANNOTATIONS], [KEPT_ANNOTATIONS, CORE_FORMULAS]):
+        with undoing(corrections):
+            reading = _read_or_none(function)
+        if reading is not None:
+            yield reading, KEPT_ANNOTATIONS
     for reading in readings_by_guess(function):
         yield reading, REAL_VALUES
     manners: list[tuple[dict[str, Any], str]] = [
@@ -93,11 +100,6 @@ def former_readings(function: Callable[..., object]) -> Iterator[tuple[Reading, 
             reading = _read_or_none(function, **manner)
         if reading is not None:
             yield reading, correction
-    for corrections in ([KEPT_ANNOTATIONS], [KEPT_ANNOTATIONS, CORE_FORMULAS]):
-        with undoing(corrections):
-            reading = _read_or_none(function)
-        if reading is not None:
-            yield reading, KEPT_ANNOTATIONS
 
 
 def had_fingerprint(rule: Rule, fingerprint: str) -> bool:

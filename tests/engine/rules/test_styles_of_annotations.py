@@ -1,5 +1,6 @@
 """A rule gives the same points in each style in which Python lets its author write annotations and imports."""
 
+import copy
 import importlib
 import inspect
 import pickle
@@ -85,6 +86,7 @@ STYLES = {
     "quoted": single(repr(LEVEL)),
     "type alias": single("Level", before=f"type Level = {LEVEL}"),
     "type alias below": single("Level", after=f"type Level = {LEVEL}"),
+    "generic alias": single("Level[int]", before=f"type Level[T] = {LEVEL.replace('int', 'T')}"),
     "lazy import": single("Level", before="lazy from styled.types import Level"),
     "lazy module": single("types.Level", before="lazy import styled.types as types"),
     "lazy import, __future__": FUTURE + single("Level", before="lazy from styled.types import Level"),
@@ -139,6 +141,23 @@ def test_each_style_gives_the_same_points_on_each_route(module):
     assert not verification.warnings
 
 
+@pytest.mark.parametrize(
+    "renaming", ["rule.__name__ = name", "rule.__name__ = rule.__qualname__ = name + '_'"], ids=["local", "elsewhere"]
+)
+def test_a_rule_that_no_module_holds_is_pickled_as_its_formula(renaming, imported, tmp_path):
+    module = imported(tmp_path, FACTORY.replace("rule.__name__ = rule.__qualname__ = name", renaming))
+    bloc = cr.load(covenant_with(module.order), reports=ROWS)
+
+    received = pickle.loads(pickle.dumps(bloc))
+
+    assert received == bloc
+    assert "10 of 10" in cr.score(received)["u10"].ledger.text("en")
+    assert cr.verify(cr.record(received, registry=cr.Registry.of(module.sector))).standings["u5"].total == 5
+    # Within one process, a copy still has the source from which accounts take the rule's parts.
+    (line,) = copy.deepcopy(bloc).covenant.lines
+    assert line.rule.function is module.order
+
+
 WORKER = """
 import sys
 import covenant_rules as cr
@@ -183,6 +202,54 @@ def test_a_name_that_is_never_defined_is_reported_when_the_rule_is_read(imported
 
     with pytest.raises(cr.CovenantError, match=r"P126.*Nowhere"):
         cr.Registry.of(module.sector)["own.order"]
+
+
+# Another name for the type that stands beside a quantity.
+
+NAMED_TYPES = """\
+from decimal import Decimal
+from enum import IntEnum
+from typing import Literal, NewType
+
+class Grade(IntEnum):
+    POOR = 4
+    GOOD = 9
+"""
+
+
+@pytest.mark.parametrize("alias", ["type Money = Decimal", "Money = NewType('Money', Decimal)"])
+def test_a_decimal_under_another_name_is_still_a_decimal(alias, imported, tmp_path):
+    source = counting(imports=NAMED_TYPES + alias, result="max(0, 5 + (count - 5) // 2)")
+    module = imported(tmp_path, source.replace("Annotated[int", "Annotated[Money"))
+
+    with pytest.raises(cr.CovenantError, match="E361"):
+        cr.evaluate(covenant_with(module.rule), {"1": 2})
+
+
+def test_an_enum_under_another_name_keeps_its_own_numbers(imported, tmp_path):
+    annotation = 'Annotated[Mark, Quantity("level", names=("POOR", "GOOD"))]'
+    source = single(annotation, before=f"{NAMED_TYPES}type Mark = Grade").replace("5 * level", "level + 1")
+    module = imported(tmp_path, source)
+    rule = cr.Registry.of(module.sector)["own.order"]
+
+    assert [rule.points(name) for name in ("POOR", "GOOD")] == [5, 10]
+
+
+def test_a_quantity_beside_an_alias_replaces_that_of_the_alias(imported, tmp_path):
+    alias = 'type Few = Annotated[int, Quantity("count", low=0, high=5)]'
+    module = imported(
+        tmp_path, counting(imports=alias, result="count").replace("count: Annotated[int", "count: Annotated[Few")
+    )
+
+    assert cr.evaluate(covenant_with(module.rule), {"1": 7}).points == 7
+
+
+def test_a_choice_may_add_to_the_words_of_an_alias(imported, tmp_path):
+    source = counting(imports=f"{NAMED_TYPES}type Way = Literal['a', 'b']", result="count if way == 'b' else 0")
+    module = imported(tmp_path, source.replace(", /)", ", /, *, way: Literal[Way, 'c'])"))
+    rule = cr.Registry.of(module.sector)["own.rule"]
+
+    assert [rule.points(7, way=way) for way in "abc"] == [0, 7, 0]
 
 
 # Helpers and tables that come by `lazy import`.

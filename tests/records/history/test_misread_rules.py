@@ -5,6 +5,7 @@ from pathlib import Path
 import pytest
 
 import covenant_rules as cr
+from covenant_rules._engine.rules.published import Comparison
 from covenant_rules._records.former_tracing import had_fingerprint
 from covenant_rules._records.record import read
 from covenant_rules._testing import checks, kit
@@ -231,6 +232,22 @@ def test_the_plugin_with_a_loop_is_not_blamed_and_needs_no_edition(install, tmp_
     assert "rule-keeps-its-annotations" in warning
     assert kit.corrected_rules(subject("scales")) == {"scales.order@1": "rule-keeps-its-annotations"}
     assert kit.commit(subject("scales")) == []
+
+
+def test_a_record_of_an_enum_under_an_alias_verifies_and_names_the_correction(install):
+    """The release took the rank 1 for `GOOD = 9`, and so gave 2 points where Python gives 10."""
+    install("marks", (HERE / "marks.py.txt").read_text(encoding="utf-8"))
+    record = (HERE / "marks-b244b1d.json").read_bytes()
+    registry = cr.Registry.discover()
+    committed = read(record, "record").parts["rules"]
+
+    verification = cr.verify(record)
+
+    assert verification.standings["a"].total == 2
+    assert verification.corrections == ("rule-keeps-its-annotations",)
+    assert registry["marks.marked"].points("GOOD") == 10
+    comparison = Comparison(registry.sector("marks"), committed, registry)
+    assert comparison.correction("marks.marked@1") == "rule-keeps-its-annotations"
 
 
 def test_a_record_of_a_decimal_that_was_rounded_down_verifies_beside_its_refused_rule(install):

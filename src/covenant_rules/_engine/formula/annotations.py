@@ -11,17 +11,26 @@ from __future__ import annotations
 
 import inspect
 from annotationlib import Format, call_annotate_function
-from collections.abc import Callable, Iterator, Mapping
+from collections.abc import Callable, Iterator, Mapping, Sequence
 from contextlib import suppress
 from types import CellType, FunctionType, SimpleNamespace
-from typing import Annotated, Any, TypeAliasType, get_args, get_origin, get_type_hints
+from typing import (
+    Annotated,
+    Any,
+    Literal,
+    NewType,
+    TypeAliasType,
+    get_args,
+    get_origin,
+    get_type_hints,
+)
 
 from attrs import frozen
 
 from covenant_rules._common.semantics import undone
 from covenant_rules._engine.formula.quantity import Quantity
 
-# The correction before which annotations were evaluated when the rule was first read.
+# The correction before which annotations were evaluated when the rule was first read, and an alias could hide a type.
 KEPT_ANNOTATIONS = "rule-keeps-its-annotations"
 
 
@@ -47,10 +56,13 @@ def keep_annotations(function: Callable[..., object]) -> None:
 
 def annotations_of(function: Callable[..., object]) -> dict[str, Any]:
     """Return the annotations of a rule as values, with the value of `type Count = …` in place of `Count`."""
+    if not undone(KEPT_ANNOTATIONS):
+        return _evaluated(function.__annotations__, _module_names(function), snapshots={})
     kept = getattr(function, "__annotate__", None)
-    if undone(KEPT_ANNOTATIONS) and isinstance(kept, _KeptAnnotations):
-        return _evaluated(kept.original(Format.VALUE), _module_names(function), snapshots={})
-    return _evaluated(function.__annotations__, _module_names(function), snapshots={})
+    original = kept.original if isinstance(kept, _KeptAnnotations) else None
+    written = original(Format.VALUE) if original else function.__annotations__
+    hints = _without_texts(written, _module_names(function))
+    return {parameter: _formerly_without_alias(hint) for parameter, hint in hints.items()}
 
 
 @frozen(eq=False)
@@ -116,22 +128,66 @@ def _evaluated(
     annotations: Mapping[str, Any], names: dict[str, Any], snapshots: _Snapshots
 ) -> dict[str, Any]:
     """Return *annotations* without texts, which are looked up in *names*, and without aliases."""
-    holder = SimpleNamespace(__annotations__=dict(annotations))
-    hints = get_type_hints(holder, names, include_extras=True)
+    hints = _without_texts(annotations, names)
     return {parameter: _without_alias(hint, snapshots) for parameter, hint in hints.items()}
 
 
+def _without_texts(annotations: Mapping[str, Any], names: dict[str, Any]) -> dict[str, Any]:
+    holder = SimpleNamespace(__annotations__=dict(annotations))
+    return get_type_hints(holder, names, include_extras=True)
+
+
 def _without_alias(hint: Any, snapshots: _Snapshots) -> Any:
-    """Return *hint* with the value of `type Count = …` in place of `Count`, unless it has a quantity already."""
-    inner, *marks = get_args(hint) if get_origin(hint) is Annotated else (hint,)
-    has_quantity = any(type(mark) in (Quantity, Like) for mark in marks)
-    # `typing_extensions` may have its own class of that name.
-    if type(inner).__name__ != "TypeAliasType" or has_quantity:
+    """Return *hint* with the value of `type Count = …` in place of `Count`."""
+    inner, *marks = _parts(hint)
+    if get_origin(inner) is Literal:  # such as `Literal[Way, "other"]`
+        return _with_marks(
+            Literal[*(_without_alias(word, snapshots) for word in get_args(inner))], marks
+        )
+    if isinstance(inner, NewType):
+        value = inner.__supertype__
+    elif _is_alias(inner):
+        value = _value_of_alias(inner, snapshots)
+    elif _is_alias(generic := get_origin(inner)):  # such as `Count[int]`
+        value = _value_of_alias(generic, snapshots)
+        arguments = dict(zip(generic.__type_params__, get_args(inner), strict=True))
+        value = value[*(arguments[parameter] for parameter in value.__parameters__)]
+    else:
         return hint
-    evaluator = _evaluator_of_alias(inner)
-    value = inner.__value__ if evaluator is None else _run(evaluator, snapshots)
     value = _without_alias(value, snapshots)
-    return Annotated[value, *marks] if marks else value
+    # A quantity beside an alias replaces all that the alias says, but for its type.
+    return _with_marks(_parts(value)[0] if _has_quantity(marks) else value, marks)
+
+
+def _formerly_without_alias(hint: Any) -> Any:
+    """Return *hint* as it was read before `KEPT_ANNOTATIONS`: beside a quantity, an alias hid its type."""
+    inner, *marks = _parts(hint)
+    if not _is_alias(inner) or _has_quantity(marks):
+        return hint
+    return _with_marks(_formerly_without_alias(inner.__value__), marks)
+
+
+def _parts(hint: Any) -> tuple[Any, ...]:
+    """Return the type of *hint*, and then the marks that `Annotated` puts beside it."""
+    return get_args(hint) if get_origin(hint) is Annotated else (hint,)
+
+
+def _with_marks(hint: Any, marks: Sequence[object]) -> Any:
+    return Annotated[hint, *marks] if marks else hint
+
+
+def _has_quantity(marks: Sequence[object]) -> bool:
+    return any(type(mark) in (Quantity, Like) for mark in marks)
+
+
+def _is_alias(value: object) -> bool:
+    # `typing_extensions` may have its own class of that name.
+    return type(value).__name__ == "TypeAliasType"
+
+
+def _value_of_alias(alias: Any, snapshots: _Snapshots) -> Any:
+    evaluator = _evaluator_of_alias(alias)
+    return alias.__value__ if evaluator is None else _run(evaluator, snapshots)
 
 
 def _evaluator_of_alias(value: object) -> FunctionType | None:

@@ -91,9 +91,10 @@ class Comparison:
         rule = self.registry[name]
         if rule.function is None:
             return None
-        former = [(reading, REAL_VALUES) for reading in readings_by_guess(rule.function)]
+        former = []  # the latest first, since an older reading may happen to give the same formula
         with undoing([KEPT_ANNOTATIONS]), suppress(CovenantError):
             former.append((read(rule.function), KEPT_ANNOTATIONS))
+        former += [(reading, REAL_VALUES) for reading in readings_by_guess(rule.function)]
         for reading, correction in former:
             if fingerprint_of(reading) == self.committed[name]:
                 return _Misread(evolve(rule, reading=reading), correction)

@@ -16,6 +16,8 @@ from datetime import date
 from enum import StrEnum
 from fractions import Fraction
 from functools import cached_property, lru_cache, partial
+from typing import Any, Self, SupportsIndex
+lazy import pickle
 
 from attrs import evolve, field, frozen
 
@@ -104,6 +106,18 @@ class Rule:
     def __hash__(self) -> int:
         """Hash the id alone, which tells nearly all rules apart."""
         return hash(self.id)
+
+    def __reduce_ex__(self, protocol: SupportsIndex) -> str | tuple[Any, ...]:
+        """Leave the function out of a pickle if no module holds it by its name, as one from a factory or a loop."""
+        try:
+            pickle.dumps(self.function)
+        except pickle.PicklingError:
+            return object.__reduce_ex__(evolve(self, function=None), protocol)
+        return object.__reduce_ex__(self, protocol)
+
+    def __deepcopy__(self, _: object) -> Self:
+        """Return the rule itself, which keeps its function."""
+        return self
 
     def __repr__(self) -> str:
         """Show what the rule is called and what it takes, not its formulas."""
