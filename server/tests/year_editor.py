@@ -150,6 +150,12 @@ class YearEditor(RuleBasedStateMachine):
         if units := page.main.xpath(".//input[@name='unit']/@value"):
             self.head.submit(page, {"unit": units}, having="approve")
 
+    def confirm_read_rules(self):
+        """Tick the deductions that wait for a confirmation, without which nothing is decided."""
+        if self.now().rules.unconfirmed:
+            boxes = self.at().get("setup/open-rows").main.xpath(".//div[@class='read-rule']//input/@name")
+            self.change("open-rows", dict.fromkeys(boxes, "on"))
+
     def upload_table(self, became=None):
         self.change("upload", {"covenant": upload("bang.csv", self.model.table())}, became)
 

@@ -129,6 +129,8 @@ def test_a_year_goes_from_a_word_table_through_forms_to_a_signed_record(bundle, 
     type_at_prompt(bundle, folder, "import bang-diem.docx --out khoi --lang en")
 
     workbook = openpyxl.load_workbook(folder / "khoi/covenant.xlsx")
+    for state in workbook["Review"]["G"][3:]:  # filled down, as a person who has checked the rules would do
+        state.value = "Confirmed"
     heading = next(cell for row in workbook["Units"].iter_rows() for cell in row if cell.value == "Title (Vietnamese)")
     heading.offset(row=1).value = "An Bình"
     heading.offset(row=2).value = "Hòa Lợi"

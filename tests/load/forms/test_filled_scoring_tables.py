@@ -6,6 +6,7 @@ from fractions import Fraction
 
 import docx
 import pytest
+from tests.load.rule_text.worded import confirmed
 from tests.office.drafting.tables import as_csv, as_docx, as_xlsx, rows_of
 from tests.support.refusals import load_as_read
 from tests.support.shared import shared_file
@@ -51,7 +52,7 @@ def load(tmp_path):
     def loaded(files, registrations=None, **more):
         for name, data in files.items():
             (tmp_path / name).write_bytes(data)
-        definition = import_table(as_csv(BLANK)).definition() | more
+        definition = confirmed(import_table(as_csv(BLANK)).definition()) | more
         return load_as_read(definition, registry=cr.Registry.of(), registrations=registrations, reports=tmp_path)
 
     return loaded
