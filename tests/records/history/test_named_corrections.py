@@ -160,10 +160,14 @@ def test_the_bloc_of_an_old_record_is_not_recorded_with_other_results(name):
 
 
 def test_the_engine_asks_for_exactly_the_listed_corrections():
-    sources = (path.read_text("utf-8") for path in Path(cr.__file__).parent.rglob("*.py"))
-    asked = {name for source in sources for name in re.findall(r'\bundone\(\s*"([^"]+)"', source)}
+    source = "\n".join(path.read_text("utf-8") for path in Path(cr.__file__).parent.rglob("*.py"))
+    by_text = set(re.findall(r'\bundone\(\s*"([^"]+)"', source))
+    constants = dict(re.findall(r'^([A-Z_]+) = "([a-z-]+)"', source, re.MULTILINE))
+    by_constant = {constants.get(name) for name in re.findall(r"undone\(\s*([A-Z_]+)", source)}
+    listed = {correction.name for correction in all_corrections() if not correction.in_rules}
 
-    assert asked == {correction.name for correction in all_corrections() if not correction.in_rules}
+    assert by_text <= listed  # a constant may also name one step of a correction, or a correction of rules
+    assert listed <= by_text | by_constant
 
 
 def test_verify_shows_the_correction_and_both_results(capsys):
