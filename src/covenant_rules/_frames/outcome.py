@@ -25,6 +25,7 @@ from covenant_rules._engine.compiled.bloc import (
 from covenant_rules._engine.compiled.covenant import Covenant
 from covenant_rules._engine.formula.rounding import TABLE_DECIMALS
 from covenant_rules._engine.model import covenant as model
+from covenant_rules._engine.scoring.period_names import term_written
 from covenant_rules._engine.scoring.periods import covenant_for_period
 from covenant_rules._engine.scoring.term_blocs import has_rules_for_periods, registrations_for_term
 from covenant_rules._frames.reading.cells import BadCell
@@ -91,7 +92,7 @@ class Request:
         year = self.year_covenant
         if self.period is None:
             return registry_of(year, self.bloc.registrations)
-        scored = covenant_for_period(year, self.period)
+        scored = covenant_for_period(year, term_written(year, self.period).name)
         return registry_of(scored, registrations_for_term(scored, self.bloc.registrations))
 
     @property

@@ -130,6 +130,7 @@ def test_last_years_column_beside_this_years_is_not_scored(tmp_path):
         "Tháng: 3",
         "Tháng: 3 Năm: 2026",
         "BẢNG ĐIỂM TỔ 2 T3/2026",
+        "BẢNG TỔNG HỢP THÁNG 3 NĂM 2026 CỦA VĂN PHÒNG",
     ],
 )
 def test_a_title_gives_the_month_in_excel_and_in_word(tmp_path, line):
@@ -176,7 +177,10 @@ def test_a_line_about_another_time_gives_no_period_and_leaves_the_worksheets(tmp
     assert refusal(workbook(tmp_path, [line, HEADER, MARK])).code == "E618"
 
 
-@pytest.mark.parametrize("line", ["Tháng 2", "Tháng 2 năm 2026", "BẢNG TỔNG HỢP THÁNG 02/2026", "Tháng 2 năm 2025"])
+@pytest.mark.parametrize(
+    "line",
+    ["Tháng 2", "Tháng 2 năm 2026", "BẢNG TỔNG HỢP THÁNG 02/2026", "Tháng 2 năm 2025", "Kết quả tháng 2 của các phòng"],
+)
 def test_two_places_that_disagree_are_both_named(tmp_path, line):
     error = refusal(workbook(tmp_path, [line, HEADER, MARK], sheet="T01"))
 
@@ -184,8 +188,23 @@ def test_two_places_that_disagree_are_both_named(tmp_path, line):
     assert f"“T01” and “{line}”" in error.message("en")
 
 
-def test_a_workbook_may_be_called_after_its_last_month(tmp_path):
-    assert marks(workbook(tmp_path, [HEADER, MARK], sheet="Tháng 1", name="T3.2026")) == {"t1": 80}
+FILES_OF_MARCH = ["T03", "T3.2026", "Báo cáo tháng 3", "bao-cao-thang-3-2026", "BC_thang_03"]
+
+
+@pytest.mark.parametrize("name", FILES_OF_MARCH)
+def test_a_copied_file_that_kept_last_months_title_is_refused(tmp_path, name):
+    assert refusal(workbook(tmp_path, ["BẢNG TỔNG HỢP THÁNG 2 NĂM 2026", HEADER, MARK], name=name)).code == "E619"
+    assert marks(workbook(tmp_path, ["BẢNG TỔNG HỢP THÁNG 3 NĂM 2026", HEADER, MARK], name=name)) == {"t3": 80}
+
+
+@pytest.mark.parametrize("name", ["Báo cáo nộp tháng 4", "ket-qua-thang-1-3", "Tổng hợp đến tháng 4"])
+def test_a_file_whose_name_is_about_another_time_leaves_the_title(tmp_path, name):
+    assert marks(workbook(tmp_path, ["BẢNG TỔNG HỢP THÁNG 3", HEADER, MARK], name=name)) == {"t3": 80}
+
+
+@pytest.mark.parametrize("name", FILES_OF_MARCH)
+def test_a_workbook_may_be_called_after_its_last_month(tmp_path, name):
+    assert marks(workbook(tmp_path, [HEADER, MARK], sheet="Tháng 1", name=name)) == {"t1": 80}
 
 
 def test_a_worksheet_that_is_named_after_a_team_names_no_month(tmp_path):
@@ -327,3 +346,13 @@ def test_rules_and_facts_of_awards_read_the_same_names(name, term):
     bloc = cr.load(covenant(), registrations=[m.Registration("lan", LAN)], reports=rows, awards=awards)
 
     assert dict(cr.conclude(cr.score(bloc, period=term)).classes) == {"lan": "kem"}
+
+
+@pytest.mark.parametrize(("name", "total"), [("Tháng 3", 73), ("03/2026", 73), ("Quý I", 72), ("T02..Tháng 3", 72.5)])
+def test_the_period_to_score_or_record_is_named_as_in_a_report(name, total):
+    rows = [{"unit": "lan", "period": f"t{month}", "diem": 70 + month} for month in (1, 2, 3)]
+    bloc = load(rows)
+
+    assert cr.score(bloc, period=name)["lan"].total == total
+    assert pl.DataFrame(cr.score(covenant(), pl.DataFrame(rows), period=name))["total"].to_list() == [total]
+    assert cr.verify(cr.record(bloc, period=name)).standings["lan"].total == total
