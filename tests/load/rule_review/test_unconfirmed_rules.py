@@ -3,6 +3,7 @@
 import shutil
 from pathlib import Path
 
+import openpyxl
 import polars as pl
 import pytest
 from tests.load.rule_text.worded import confirmed
@@ -286,3 +287,30 @@ def test_a_count_that_earns_points_is_shown_without_the_others():
 
     assert "Only (1) “Số tin” is 2: 2 points" in text
     assert "Only (2) “Số bài” is 2: 6 points" in text
+
+
+def delete_row_of_second(book):
+    review = book.worksheets[-1]
+    review.delete_rows(next(row[0].row for row in review if row[0].value == "2"))
+
+
+def delete_worksheet(book):
+    book.remove(book.worksheets[-1])
+
+
+@pytest.mark.parametrize("delete", [delete_row_of_second, delete_worksheet])
+def test_deleting_its_review_confirms_no_rule(tmp_path, delete):
+    backwards = ["Kỷ luật", "30", "Mỗi lần bị nhắc nhở mất 1 điểm"]
+    workbook = Workbook.imported(tmp_path, [["Dự họp", "20", "Mỗi lần vắng trừ 2 điểm"], backwards])
+    workbook.confirm("1")
+    workbook.refresh()
+
+    book = openpyxl.load_workbook(workbook.path)
+    delete(book)
+    book.save(workbook.path)
+
+    assert workbook.load().covenant.unconfirmed == ("2",)
+    workbook.refresh()
+    assert workbook.load().covenant.unconfirmed == ("2",)
+    workbook.confirm("2")
+    assert workbook.load().covenant.unconfirmed == ()

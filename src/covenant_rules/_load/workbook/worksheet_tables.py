@@ -21,6 +21,7 @@ from covenant_rules._load.tabular.labels import is_signature, is_total
 from covenant_rules._load.tabular.rows import skipped_rows_warning
 from covenant_rules._load.tabular.tables import MAX_TITLE_ROWS
 from covenant_rules._load.workbook import period_rows
+from covenant_rules._load.workbook.review import REVIEW
 from covenant_rules._load.workbook.target_headers import Header
 from covenant_rules._load.workbook.targets import is_target_header
 from covenant_rules._load.workbook.worksheets import HEAD, KEY, WORKSHEETS, column_heading
@@ -106,8 +107,9 @@ def _keys_by_header(
     """
     index = _header_index(main_key)
     keys = {column: key for column, text in texts.items() if (key := index.find(text))}
-    # Older workbooks lack the first two of these columns, and those of a year without periods the others.
-    expected = set(WORKSHEETS[main_key].keys) - {"wording", "documents", *period_rows.COLUMNS}
+    # Older workbooks lack the first two of these columns. The others are written only where they are needed.
+    optional = {"wording", "documents", REVIEW, *period_rows.COLUMNS}
+    expected = set(WORKSHEETS[main_key].keys) - optional
     is_header = main_key in keys.values() and 2 * len(keys) > len(expected)
     if is_known and not is_header:
         others = (text for column, text in texts.items() if column not in keys)

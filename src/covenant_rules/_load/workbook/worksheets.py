@@ -17,6 +17,7 @@ from covenant_rules._load.workbook.cell_words import choice_words
 from covenant_rules._load.workbook.links import COLUMNS, LINKS, ROW_KIND
 from covenant_rules._load.workbook.membership import MEMBER_OF
 from covenant_rules._load.workbook.period_rows import FOR_PERIODS, VETOED
+from covenant_rules._load.workbook.review import REVIEW
 
 KIND = "kind"  # whether a row is a content, a criterion or a line
 UNIT = "unit"  # of measure
@@ -31,6 +32,7 @@ AWARDS = "awards"
 CRITERIA = (
     "id", "title.vi", KIND, "points", "rule", "with.table", "with.levels", "with", "from", "at_most", "only_if",
     "limits.bonus", "limits.penalty", "limits.floor", MORE, "title.en", "not_applicable", "wording", "documents",
+    REVIEW,
 )  # fmt: skip
 MEASURES = ("id", "title.vi", UNIT, "low", "high", "decimals", "names", "merge", MORE, "title.en")
 UNITS = (
@@ -63,7 +65,7 @@ WORKSHEETS = {  # by their main keys
 }
 STRUCTURED = {
     "with.table", "with.levels", "with", "from", MORE, "names", "periods", "tasks", *LISTED, *NAMES, "ballots",
-    "reports", "quota.of", "posts", "post", "corrects",
+    "reports", "quota.of", "posts", "post", "corrects", REVIEW,
 }  # fmt: skip
 """The keys whose cells hold lines such as `>= 90: 5`, or YAML in brackets or quotes."""
 DAYS = ("active.from", "active.to", "signed", "year.from", "year.to", "registration_due")

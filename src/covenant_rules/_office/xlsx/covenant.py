@@ -44,6 +44,7 @@ from covenant_rules._load.workbook.reader import (
     STRUCTURED,
     VALUE,
 )
+from covenant_rules._load.workbook.review import REVIEW
 from covenant_rules._load.workbook.targets import TargetColumn, take_target, target_columns
 from covenant_rules._office.xlsx.covenant_book import (
     NOTE,
@@ -207,7 +208,9 @@ def _write_criteria(book: CovenantBook, contents: Sequence[Values], measures: Me
         rows.append((depth, {KIND: kind.in_(language), REMARK: remark} | values))
     # The two columns for people stand right after the measures that they explain.
     after_from = layout.CRITERIA.index("from") + 1
-    columns = (*layout.CRITERIA[:after_from], REMARK, NOTE, *layout.CRITERIA[after_from:])
+    columns = [*layout.CRITERIA[:after_from], REMARK, NOTE, *layout.CRITERIA[after_from:]]
+    if not any(REVIEW in values for _, values in rows):
+        columns.remove(REVIEW)
     book.write_table("criteria", columns, rows)
 
 

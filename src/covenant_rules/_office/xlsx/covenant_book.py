@@ -48,6 +48,7 @@ from covenant_rules._load.workbook.reader import (
     STRUCTURED,
     VALUE,
 )
+from covenant_rules._load.workbook.review import REVIEW
 from covenant_rules._office.xlsx.writer import DIGITS, LONGEST_TEXT, Book, fit_row, set_up_page
 lazy from covenant_rules._engine.formula.reading import Parameter
 lazy from covenant_rules._engine.rules.registry import Registry
@@ -160,7 +161,8 @@ class CovenantBook(Book):
         ]
         # Each column has a hidden key, by which it is read back, a head for people, and perhaps a list to choose from.
         for column, (key, head, width) in enumerate(zip(keys, heads, widths, strict=True)):
-            sheet.set_column(column, column, width, self.style("plain", _number_format(key)))
+            style = self.style("plain", _number_format(key))
+            sheet.set_column(column, column, width, style, {"hidden": key == REVIEW})
             # Remarks and notes are not read back, and a column of targets is known by its head.
             hidden_key = "" if key in (REMARK, NOTE, *target_heads) else key
             sheet.write_string(KEY_ROW, column, hidden_key, self.style("plain"))
@@ -186,7 +188,7 @@ class CovenantBook(Book):
         *,
         is_award: bool,
     ) -> list[str]:
-        """Write the *values* of one row under the columns *keys*, and return the texts of its cells."""
+        """Write the *values* of one row under the columns *keys*, and return the texts that its cells show."""
         expand_title(values)
         setting = str(values.get(KEY, ""))  # only on General, such as `awards.compare`
         is_about_awards = is_award or setting.partition(".")[0] == AWARDS
@@ -200,7 +202,7 @@ class CovenantBook(Book):
             value_key = setting if key == VALUE else key  # a value is written as its setting needs
             text = self._cell_text(value_key, by_column[key], awards=is_about_awards)
             self._write_cell(sheet, row, column, value_key, text, depth)
-            texts.append(text)
+            texts.append("" if key == REVIEW else text)  # a hidden cell needs no room
         # On General the choices differ from row to row, so the list belongs to the cell and not to the column.
         if setting and (drop_down := self._drop_down(setting)):
             sheet.data_validation(row, _SETTING_VALUE_COLUMN, row, _SETTING_VALUE_COLUMN, drop_down)
