@@ -79,6 +79,21 @@ def test_a_content_of_two_posts_keeps_its_standard_beside_one_that_changes():
         assert "Results: 42 of 70 points" in standings["lan"].ledger.text("en")
 
 
+def test_next_year_keeps_the_figure_from_which_an_unused_measure_is_computed():
+    ended = m.Criterion("work", "Work", 100, rule="core.percentage", from_={"value": "done"}, valid=OLD)
+    measures = {
+        "done": {"title": "Done", "unit": "percent", "low": 0, "high": 100},
+        "twice": {"title": "Twice", "from": {"sum": {"done": 2}}},
+    }
+    declared = {"done": m.Measure("Done", "percent", low=0, high=100)}
+    covenant = cr.covenant_of("Staff 2026", [ended, mark("tasks", 100, valid=NEW)], measures=declared, **YEAR)
+    written = cr.definition(cr.load(covenant))["covenant"] | {"measures": measures}
+
+    following = cr.next_year(cr.load(written))["covenant"]
+    assert list(following["measures"]) == ["done", "twice"]
+    assert cr.load(following).covenant.edition == "2027"
+
+
 def test_a_criterion_and_its_successor_are_no_rivals_for_the_best():
     """Each quarter has one criterion, with 60 points and a bonus of 4, of which the cap leaves 3."""
     lines = [
