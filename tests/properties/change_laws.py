@@ -320,7 +320,11 @@ def holds_in_some_periods_only(part, year):
 
 
 def lacks_it_at_times(year, unit, part, bloc):
-    """Say whether the account of some period that counts for *unit* has no points for *part*."""
+    """Say whether *part* gives *unit* no points in some period: it does not apply, or its content has entered points."""
+    around = [content["id"] for content in year.covenant["contents"] if part in nodes_of(content)]
+    entered = tuple(f"{kind}{content}@" for kind in years.POINTS for content in around)
+    if any(row["unit"] == unit and row["measure"].startswith(entered) for row in year.rows):
+        return True
     results = (cr.score(bloc, period=period)[unit] for period in period_ids(year.covenant))
     return any(each.card.is_classified and part["id"] not in paper_figures.printed_points(each) for each in results)
 
