@@ -499,3 +499,17 @@ def test_a_newcomer_owes_no_target_for_a_criterion_that_ended_before_she_came():
 
     warnings = cr.load(covenant, registrations=units).warnings
     assert [each.values["unit"].en for each in warnings if each.code == "W410"] == ["lan"]
+
+
+def test_a_meeting_may_confirm_a_period_beside_its_number_for_the_year():
+    work = m.Content("1", "Work", 100, [m.Criterion("a", "A", 60, graded=1), m.Criterion("b", "B", 40, graded=1)])
+    covenant = cr.covenant_of("Staff", [work], periods=m.periods_of(2026, "quarter"))
+    rows = [{"unit": "lan", "period": f"q{number}", "a": 50, "b": 30} for number in (1, 2, 3, 4)]
+
+    def total_beside(third_quarter):
+        meeting = {"unit": "lan", "agreed:1": 90, "agreed:b@q3": third_quarter, "note": "Meeting"}
+        return cr.score(cr.load(covenant, reports=[*rows, meeting]))["lan"].total
+
+    assert total_beside(30) == 90
+    with pytest.raises(cr.SpecError, match="E508"):
+        total_beside(35)
