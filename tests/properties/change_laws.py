@@ -322,6 +322,11 @@ def holds_in_some_periods_only(part, year):
 def lacks_it_at_times(year, unit, part, bloc):
     """Say whether *part* gives *unit* no points in some period: it does not apply, or its content has entered points."""
     around = [content["id"] for content in year.covenant["contents"] if part in nodes_of(content)]
+    (registration,) = (each for each in year.registrations["units"] if each["unit"] == unit)
+    of_posts = {name for own in year.covenant.get("posts", {}).values() for name in own}
+    # Under `full`, the account prints points also for the time before a promotion.
+    if isinstance(registration.get("post"), dict) and not of_posts.isdisjoint([part["id"], *around]):
+        return True
     entered = tuple(f"{kind}{content}@" for kind in years.POINTS for content in around)
     if any(row["unit"] == unit and row["measure"].startswith(entered) for row in year.rows):
         return True

@@ -513,3 +513,19 @@ def test_a_meeting_may_confirm_a_period_beside_its_number_for_the_year():
     assert total_beside(30) == 90
     with pytest.raises(cr.SpecError, match="E508"):
         total_beside(35)
+
+
+def test_a_printed_share_is_refused_where_it_would_turn_a_quarters_points_into_a_subtotal():
+    """B earns 40 in three quarters, and so 30 in the year. With 30 in each, the meeting's 80 would be a mere sum."""
+    work = m.Content("1", "Work", 100, [m.Criterion("a", "A", 60, graded=1), m.Criterion("b", "B", 40, graded=1)])
+    covenant = cr.covenant_of("Staff", [work], periods=m.periods_of(2026, "quarter"))
+    rows = [{"unit": "lan", "period": f"q{number}", "a": 50, "b": 40} for number in (1, 2, 3, 4)]
+
+    def total_with(meeting):
+        reports = [*rows, {"unit": "lan", "note": "Meeting", **meeting}]
+        return cr.score(cr.load(covenant, reports=reports))["lan"].total
+
+    assert total_with({"agreed:1@q3": 80}) == Fraction(90 + 90 + 80 + 90, 4)
+    with pytest.raises(cr.SpecError, match="E583"):
+        total_with({"agreed:1@q3": 80, "agreed:b": 30})
+    assert total_with({"agreed:1@q3": 75, "agreed:b": 25}) == 75  # the subtotal confirms the cut

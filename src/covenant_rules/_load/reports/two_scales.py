@@ -59,6 +59,14 @@ def check_scale(
     return diagnostic(TWO_SCALES, **error_values)
 
 
+def share_of_year(evidence: UnitEvidence, node: str, periods: Sequence[str | None]) -> Interval:
+    """Return the points that the year prints for a part that counts in just these *periods*."""
+    points = dict.fromkeys(evidence.participation.counted_periods, NO_POINTS)
+    for period in periods:
+        points[period] = points_in_period(evidence, node, period, as_counted)
+    return _weighted_mean(evidence, points)
+
+
 def _points_while_absent(evidence: UnitEvidence, node: str, period: str | None) -> Interval:
     """Return what a part adds to its points for the year in a *period* in which it does not count."""
     if period in evidence.participation.overridden_by_content.get(node, ()):
