@@ -214,3 +214,15 @@ def test_a_wrong_row_leaves_the_group_with_one_box_once_it_is_corrected(any_data
     assert len(head.get("setup/open-rows").main.find_class("read-rule")) == 1
     head.change("setup/open-rows", {"row-scaled": "on"})
     assert Snapshot.of(bloc.round).rules.unconfirmed == ()
+
+
+def test_a_row_of_a_new_table_is_corrected_from_the_first_open_period(any_database, database):
+    head, bloc, _ = confirmed_year(HOURS, rhythm="t")
+    head.at(bloc.year.rounds.get(period="t1")).fill("xa-a", {"1-1@t1": "1"}, "theo sổ")
+    head.approve("xa-a")
+    head.publish()
+    head.submit("setup/upload", {"covenant": table(BACKWARDS)})
+
+    assert head.get("setup/criteria/1").form("counts_from")[1]["counts_from"] == "t2"
+    review = head.submit(head.submit("setup/criteria/1", AS_PENALTY), {"row-0": "on"})
+    assert review.form("counts_from")[1]["counts_from"] == "t2"
