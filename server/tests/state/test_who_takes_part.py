@@ -3,6 +3,7 @@
 import pytest
 
 from covenant_rules_server.models import Figure
+from covenant_rules_server.state.progress import Status, progress_of_all
 
 from ..monthly import CHANGED, Office, class_rows
 from ..pages import text_of
@@ -84,3 +85,31 @@ def test_a_leaver_is_left_unranked_in_the_year_and_keeps_the_published_quarter()
     assert "— Binh 95,00" in summary.text
     assert office.today("q1") == office.published("q1") == {"an": (80, "B"), "binh": (95, "A")}
     assert CHANGED not in office.head.get(first.url).text
+
+
+def test_another_table_leaves_the_approved_leave_alone():
+    office = Office(["an", "binh"])
+    office.at("t1").fill("binh", {"not_applicable:@t1": "có"}, "nghỉ thai sản")
+    office.fill("t1", {"an": 95})
+    office.approve("t1")
+    review = office.at("t1").submit("setup/criteria/2", {"points": "80"})
+
+    assert "Tháng 1, Binh" not in review.text
+    office.head.change(review)
+    progress = progress_of_all(office.snapshot("t1"))
+    assert progress["binh"].status == Status.APPROVED
+
+
+def test_leave_that_the_appraiser_refused_is_not_told_of_in_the_next_year():
+    office = Office(["an"], rhythm="q", classes=class_rows("", percent=""))
+    person = account("an", (office.year, "unit", "an")).at(office.round("q1"))
+    person.fill("an", {"1@q1": "30", "2@q1": "60", "not_applicable:@q1": "có"}, "nghỉ ốm", then="hand-in")
+    office.at("q1").fill("an", {"not_applicable:@q1": ""}, "chỉ nghỉ ba ngày")
+    office.close("q1")
+    for period in ("q2", "q3", "q4"):
+        office.close(period, {"an": 90})
+    office.close("")
+    next_year = office.at().submit("setup", having="next-year")
+
+    assert office.published("q1")["an"][0] == 90
+    assert "không được đánh giá" not in next_year.text

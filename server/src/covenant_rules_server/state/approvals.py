@@ -37,11 +37,12 @@ class MovedTotal:
 
 
 def total_of(snapshot: Snapshot, unit: str) -> cr.Interval | None:
-    """Return the total of a unit. Targets have none, nor has a unit that is scored within its successor."""
+    """Return the total of a unit. Targets have none, nor has a unit on leave or one scored within its successor."""
     registration = snapshot.rules.registrations.get(unit)
     if snapshot.round.kind == Round.Kind.TARGETS or registration is None or registration.unit != unit:
         return None
-    return results.scorecard(snapshot, unit).total
+    card = results.scorecard(snapshot, unit)
+    return None if card.is_on_leave else card.total
 
 
 def dump_total(total: cr.Interval | None) -> str:
