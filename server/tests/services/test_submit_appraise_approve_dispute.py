@@ -46,6 +46,19 @@ def test_only_the_head_undoes_an_approval(bloc):
     assert bloc.progress("xa-a").status == "submitted"
 
 
+def test_an_edition_cancels_an_approval_only_where_there_was_one(bloc):
+    head = bloc.enter("@head")
+    for unit in ("xa-a", "xa-b"):
+        bloc.enter(unit).fill(unit, then="hand-in")
+        bloc.enter("@appraiser").fill(unit, then="appraise")
+    head.approve("xa-a")
+
+    head.change("setup/criteria/1.3", {"way": "crossed"}, {"keys:plan": "~"})
+
+    assert "Hủy phê duyệt: Giao ước được sửa" in head.get("units/xa-a").text
+    assert "Phải thẩm định lại: Giao ước được sửa" in head.get("units/xa-b").text
+
+
 def test_a_form_that_the_office_filled_in_has_no_self_score_and_awaits_a_new_approval(database):
     head = account("thu-ky", (None, "board", ""))
     bloc = head.open_year("Cụm", covenant=upload("bang.csv", "TT;Nội dung;Điểm\n1;Dự họp;60\n2;Báo cáo;40"))
