@@ -7,7 +7,7 @@ from covenant_rules_server.state.facts import groups_of_next_year
 from covenant_rules_server.state.snapshots import Snapshot
 
 from ..people import Bloc, account, upload
-from ..publishing import publish
+from ..publishing import publish, score_bloc
 
 pytestmark = pytest.mark.slow
 
@@ -86,3 +86,58 @@ def test_a_province_follows_this_years_bloc_in_whom_it_ranks(board):
 
     ranks = {result.unit: result.rank for result in results.standings(Snapshot.of(successor.round))}
     assert ranks == {"a": 1, "b": 2, "a-khoi-2": 3, "f": 4, "c": None, "d": None, "e": None}
+
+
+@pytest.mark.parametrize("order", [("khoi-1", "khoi-2"), ("khoi-2", "khoi-1")])
+def test_a_province_follows_the_units_that_its_blocs_have_now(board, order):
+    """Sở C leaves, Sở B gets another name, and the two offices keep their ids whichever bloc comes first."""
+    blocs = {
+        "khoi-1": score_bloc(board, "Khối 1", 100, {"Văn phòng": 80, "Sở B": 75, "Sở C": 70}),
+        "khoi-2": score_bloc(board, "Khối 2", 100, {"Văn phòng": 60}),
+    }
+    province = board.open_year("Toàn tỉnh", starter="toan-tinh")
+    board.change("setup/links/blocs", {"bloc:khoi-1": "on", "bloc:khoi-2": "on"})
+    board.submit("facts?section=groups", {"groups-new_group": "Miền núi", "groups-unit": "so-c"})
+    successor = copy(board, province)
+
+    for name in order:
+        bloc = copy(board, blocs[name])
+        board.at(bloc.round)
+        if name == "khoi-1":
+            board.change("setup/units/so-c", {"remove": "on"})
+            board.change("setup/units/so-b", {"name": "Sở B và D"})
+            board.fill("so-b", {"points:1": "50", "points:2": "0"}, "theo sổ")
+        board.fill("van-phong", {"points:1": "40" if name == "khoi-1" else "30", "points:2": "0"}, "theo sổ")
+        publish(board, bloc)
+        page = board.at(successor.round).change("setup/links/blocs", {f"bloc:{name}": "on"})
+        assert "““" not in page.text
+
+    standings = results.standings(Snapshot.of(successor.round))
+    assert {result.unit: (result.title.vi, result.total, result.rank) for result in standings} == {
+        "so-b": ("Sở B và D", 50, 1),
+        "van-phong": ("Văn phòng", 40, 2),
+        "van-phong-khoi-2": ("Văn phòng (Khối 2 năm 2027)", 30, 3),
+    }
+
+
+def test_a_warning_of_a_bloc_is_not_put_in_the_names_of_the_province(board):
+    """Each of the two years calls the one before it `last-year`."""
+    bloc = score_bloc(board, "Khối 1", 100, {"Sở A": 80})
+    board.change("setup/awards", {"name": "Cờ"})
+    publish(board, bloc)
+    province = board.open_year("Toàn tỉnh", starter="toan-tinh")
+    board.change("setup/links/blocs", {"bloc:khoi-1": "on"})
+    board.change("setup/awards", {"name": "Cờ", "group": "dan-dau"})
+    successor = copy(board, province)
+    bloc = copy(board, bloc)
+    board.at(bloc.round).change("setup/units", {"names": "Sở B"})
+    for unit, points in (("so-a", "50"), ("so-b", "40")):
+        board.fill(unit, {"points:1": points, "points:2": "0"}, "theo sổ")
+    publication = board.get(f"/results/{publish(board, bloc)}").text
+
+    page = board.at(successor.round).change("setup/links/blocs", {"bloc:khoi-1": "on"})
+
+    (warning,) = [line for line in page.main.xpath(".//text()") if "Nguồn “Khối 1 năm 2027”" in line][:1]
+    assert "Toàn tỉnh" not in warning.partition("Nguồn “Khối 1 năm 2027”")[2].partition("\n")[0]
+    assert "Kết quả lấy từ nơi khác" in publication
+    assert "trên phiếu của đơn vị" not in publication
