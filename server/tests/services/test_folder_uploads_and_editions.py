@@ -43,7 +43,8 @@ def assert_taken_whole(folder):
         assert results.scorecard(snapshot, result.unit).total == result.card.total
         assert results.positions(snapshot)[result.unit] == result.position
         assert snapshot.answers(result.unit).at("final").keys() <= questionnaire(snapshot, result.unit).by_key.keys()
-        assert all(key.startswith("waiver:") for key in bloc.progress(result.unit).undecided)  # a unit's own
+        own_relief = ("waiver:", "not_applicable:")  # what a unit gave itself waits for a decision
+        assert all(key.startswith(own_relief) for key in bloc.progress(result.unit).undecided)
     unit = max(snapshot.rules.titles, key=lambda unit: len(snapshot.answers(unit).own))
     appraiser = bloc.enter("@appraiser")
     assert "Không có gì thay đổi" in appraiser.fill(unit).text
