@@ -198,9 +198,9 @@ def test_newcomers_mark_their_colleagues_from_the_month_in_which_they_come(offic
     office.at("t2").fill("an", {"cham-1-binh@t2": "20", "2@t2": "50"}, "theo sổ")
     office.at("t3").fill("an", {"cham-1-binh@t3": "25", "2@t3": "50"}, "theo sổ")
 
-    apply(office, office.at().submit("setup/units", {"names": "Chi", "counts_from": "t3"}), {"counts_from": "t3"})
+    office.at().change("setup/units", {"names": "Chi", "counts_from": "t3"})
     office.at("t3").fill("an", {"cham-1-chi@t3": "15"}, "theo sổ")
-    apply(office, office.at().submit("setup/units", {"names": "Dung", "counts_from": "t4"}), {"counts_from": "t4"})
+    office.at().change("setup/units", {"names": "Dung", "counts_from": "t4"})
 
     assert (office.today("t2")["an"][0], office.today("t3")["an"][0]) == (70, 70)
     assert_january_stays(office)
