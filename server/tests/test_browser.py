@@ -842,6 +842,7 @@ def test_a_row_that_release_0_25_called_settled_is_confirmed_and_gives_its_forme
     head.press("Thiết lập", "Xác nhận các dòng chưa rõ").see("(Trừ tối đa 4 điểm)").see("là 20: 0 điểm")
     expect(head.examine("open-rows").field("Chế độ báo cáo")).not_to_be_checked()
     head.field("Chế độ báo cáo").check()
+    head.page.locator(".read-rule").filter(has_text="Mỗi lần vắng trừ 2 điểm").get_by_role("checkbox").check()
     head.press("Lưu", "Áp dụng", "Bảng chung", "Tổng kết", "Công bố kết quả").see("Kết quả đã công bố").see(
         "20,00"
     ).see("29,00")
