@@ -117,9 +117,7 @@ def agencies(folder: Path, scale: float) -> Iterator[Comparison | Timing]:
         seconds, ours = time_once(lambda name=name: _classes(folder / name))
         peer_seconds, theirs = time_call(agencies_in_polars.classes, folder / name)
         call = f"{count:,} officials from folders, as {name}"
-        yield Comparison(
-            call, seconds, "polars", peer_seconds, verdict(count_differing(ours, theirs))
-        )
+        yield Comparison(call, seconds, "polars", peer_seconds, verdict(count_differing(ours, theirs)))
         projection = f"two million officials in folders of {part_size:,}, projected"
         yield Timing(projection, seconds * NATION / count)
     yield one_province(folder / "province", scale)

@@ -13,14 +13,7 @@ from covenant_rules import model
 
 COMMUNES = 50
 TARGETS = 20
-RULE = {
-    "target": "registered",
-    "below": "ratio",
-    "each": 1,
-    "per": "5%",
-    "most": 5,
-    "steps_of": "whole",
-}
+RULE = {"target": "registered", "below": "ratio", "each": 1, "per": "5%", "most": 5, "steps_of": "whole"}
 
 
 def explanations(_: Path, scale: float) -> Iterator[Timing]:
@@ -31,9 +24,7 @@ def explanations(_: Path, scale: float) -> Iterator[Timing]:
         "the accounts of those communes, in one language": _accounts,
     }
     for call, timed in calls.items():
-        rounds = [
-            timed(_standings(count, f"{call} {number}")) for number in range(rounds_for(scale))
-        ]
+        rounds = [timed(_standings(count, f"{call} {number}")) for number in range(rounds_for(scale))]
         yield Timing(call, median(rounds))
 
 
@@ -54,13 +45,9 @@ def _standings(count: int, seed: str) -> cr.Standings:
     measures = {}
     for number in range(1, TARGETS + 1):
         measure = f"result{number}"
-        measures[measure] = cr.Measure(
-            f"Kết quả {number} (ha)", "number", low=0, high=10**9, decimals=2
-        )
+        measures[measure] = cr.Measure(f"Kết quả {number} (ha)", "number", low=0, high=10**9, decimals=2)
         indicator = model.Indicator(measure, "higher" if number % 5 else "lower")
-        criteria.append(
-            cr.Criterion(f"1.{number}", f"Chỉ tiêu {number}", 50, indicator=indicator, with_=RULE)
-        )
+        criteria.append(cr.Criterion(f"1.{number}", f"Chỉ tiêu {number}", 50, indicator=indicator, with_=RULE))
 
     units = []
     rows = []
@@ -70,9 +57,7 @@ def _standings(count: int, seed: str) -> cr.Standings:
         for criterion, measure in zip(criteria, measures, strict=True):
             target = dice.randint(100, 900)
             targets[criterion.id] = {"target": target}
-            rows.append(
-                {"unit": unit, "measure": measure, "value": round(target * dice.uniform(0.8, 1.2))}
-            )
+            rows.append({"unit": unit, "measure": measure, "value": round(target * dice.uniform(0.8, 1.2))})
         units.append(model.Registration(unit, f"Xã số {number}", targets=targets))
 
     covenant = cr.covenant_of(seed, criteria, edition="2026", measures=measures)

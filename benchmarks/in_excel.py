@@ -42,12 +42,8 @@ def in_excel(folder: Path, scale: float) -> Iterator[Comparison | Timing]:
 
     def measure() -> Comparison:
         ours = by_command(years, count)
-        peer_seconds, _ = time_process(
-            [sys.executable, ROOT / "benchmarks/peers/with_openpyxl.py", years]
-        )
-        differing = sum(
-            own.results != by_script(bloc).results for own, bloc in zip(ours, blocs, strict=True)
-        )
+        peer_seconds, _ = time_process([sys.executable, ROOT / "benchmarks/peers/with_openpyxl.py", years])
+        differing = sum(own.results != by_script(bloc).results for own, bloc in zip(ours, blocs, strict=True))
         return Comparison(
             f"`covenant-rules score` of {count} such blocs in Excel, from {count + forms} workbooks",
             sum(own.seconds for own in ours),
@@ -68,9 +64,7 @@ def _write_in_excel(plain: Path, year: Path) -> float:
     year.mkdir(parents=True)
     _command("sheet", plain, "--out", year / "covenant.xlsx")
     figures = (plain / "reports.csv").rename(year / "reports.csv")
-    seconds, _ = time_once(
-        lambda: _command("form", year, "--prefill", "final", "--out", year / "reports")
-    )
+    seconds, _ = time_once(lambda: _command("form", year, "--prefill", "final", "--out", year / "reports"))
     figures.unlink()
     return seconds
 

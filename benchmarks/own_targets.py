@@ -25,9 +25,7 @@ SCRIPT = "a script in fractions"
 COMMUNES_IN_A_BLOC = 9
 COMMUNE_CRITERIA = [f"c{number}" for number in range(10)]
 
-Year = tuple[
-    object, list[dict], list[dict]
-]  # the covenant, the units and the rows of their reports
+Year = tuple[object, list[dict], list[dict]]  # the covenant, the units and the rows of their reports
 
 
 def blocs(count: int) -> Year:
@@ -42,19 +40,12 @@ def blocs(count: int) -> Year:
             slots = {}
             for number, (use, (part, whole)) in enumerate((indicators | OF_EVERY_BODY).items(), 1):
                 # Serious offences are a part of all offences.
-                figures[whole] = (
-                    dice.randint(40, 90) if "serious" in use else dice.randint(400, 2000)
-                )
+                figures[whole] = dice.randint(40, 90) if "serious" in use else dice.randint(400, 2000)
                 figures[part] = figures[whole] * dice.randint(70, 100) // 100
                 target = dice.randint(150, 195) / 2
-                slots[f"1.{number}"] = {
-                    "use": use,
-                    "with": {"target": target, "per": (100 - target) / 10},
-                }
+                slots[f"1.{number}"] = {"use": use, "with": {"target": target, "per": (100 - target) / 10}}
             units.append({"unit": unit, "title": unit, "bloc": f"Khối {bloc}", "slots": slots})
-            rows += [
-                {"unit": unit, "measure": name, "value": value} for name, value in figures.items()
-            ]
+            rows += [{"unit": unit, "measure": name, "value": value} for name, value in figures.items()]
     return (SAMPLE / "covenant.yaml").read_bytes(), units, rows
 
 
@@ -81,10 +72,7 @@ def communes(count: int) -> Year:
         targets = {name: {"target": dice.randint(750, 980) / 10} for name in COMMUNE_CRITERIA}
         bloc = f"Cụm {number // COMMUNES_IN_A_BLOC}"
         units.append({"unit": unit, "title": f"Xã số {number}", "bloc": bloc, "targets": targets})
-        rows += [
-            {"unit": unit, "measure": f"rate_{name}", "value": dice.randint(700, 1000) / 10}
-            for name in targets
-        ]
+        rows += [{"unit": unit, "measure": f"rate_{name}", "value": dice.randint(700, 1000) / 10} for name in targets]
     return _covenant_of_communes(), units, rows
 
 
@@ -107,12 +95,8 @@ def _covenant_of_communes() -> dict:
         "rounding": {"decimals": 2, "mode": "half_up", "at": "total"},
         "ranking": {"method": "competition", "precision": "rounded", "ties": "shared"},
         "when_missing": "pending",
-        "measures": {
-            f"rate_{name}": {"title": f"Tỷ lệ {name}", **rate} for name in COMMUNE_CRITERIA
-        },
-        "contents": [
-            {"id": "1", "title": "Nhiệm vụ", "points": 100 * len(criteria), "criteria": criteria}
-        ],
+        "measures": {f"rate_{name}": {"title": f"Tỷ lệ {name}", **rate} for name in COMMUNE_CRITERIA},
+        "contents": [{"id": "1", "title": "Nhiệm vụ", "points": 100 * len(criteria), "criteria": criteria}],
     }
 
 
@@ -126,9 +110,7 @@ def conclude(covenant: object, units: list[dict], rows: list[dict]) -> Results:
     """Do the work that is timed."""
     registrations = {"covenant": COVENANT_ID, "units": units}
     awards = (SAMPLE / "awards.yaml").read_bytes()
-    standings = cr.score(
-        cr.load(covenant, registrations=registrations, awards=awards, reports=rows)
-    )
+    standings = cr.score(cr.load(covenant, registrations=registrations, awards=awards, reports=rows))
     flags = {award.unit for award in cr.conclude(standings).awards if award.name == "flag"}
     return {result.unit: (result.total, result.rank, result.unit in flags) for result in standings}
 
@@ -138,23 +120,11 @@ def own_targets(folder: Path, scale: float) -> Iterator[Comparison]:
     out = folder / "measured.json"
     for name, (size, _, _) in YEARS.items():
         count = scaled(size, scale)
-        command = [
-            sys.executable,
-            "-c",
-            METER,
-            sys.executable,
-            "-m",
-            __name__,
-            name,
-            str(count),
-            out,
-        ]
+        command = [sys.executable, "-c", METER, sys.executable, "-m", __name__, name, str(count), out]
         _, megabytes = subprocess.check_output(command, cwd=ROOT, text=True).split()  # noqa: S603
         seconds, peer_seconds, differing = json.loads(out.read_bytes())
         call = f"{count:,} {name} under one covenant, with their own targets, from rows to awards"
-        yield Comparison(
-            call, seconds, SCRIPT, peer_seconds, verdict(differing), megabytes=float(megabytes)
-        )
+        yield Comparison(call, seconds, SCRIPT, peer_seconds, verdict(differing), megabytes=float(megabytes))
 
 
 def _measure(name: str, count: str, out: str) -> None:

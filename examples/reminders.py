@@ -29,7 +29,7 @@ def announce(fact: dict[str, object]) -> None:
     """Fire every rule that matches a new fact. `post` would fire only the first one."""
     try:
         state = assert_fact("office", fact)
-    except MessageNotHandledException, MessageObservedException:
+    except (MessageNotHandledException, MessageObservedException):
         return  # no rule is about this fact, or it is known already
     # durable-rules catches whatever a rule raises, and keeps only its text.
     if state and "exception" in state:

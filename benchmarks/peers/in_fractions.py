@@ -30,16 +30,12 @@ BODIES = {
         "courts.enforcement_in_time": ("courts.decided_in_time", "courts.judgments"),
     },
 }
-OF_EVERY_BODY = {
-    "oversight.complaints": ("oversight.complaints_resolved", "oversight.complaints_received")
-}
+OF_EVERY_BODY = {"oversight.complaints": ("oversight.complaints_resolved", "oversight.complaints_received")}
 SHARES = {use: share for own in (*BODIES.values(), OF_EVERY_BODY) for use, share in own.items()}
 PARTY_POINTS = {"hoàn thành xuất sắc": 40, "hoàn thành tốt": 35, "hoàn thành": 25}
 
 Points = tuple[Fraction, Fraction]  # the unrounded total, and the tie-breaker
-Results = dict[
-    str, tuple[Fraction, int, bool]
-]  # the total, the rank, and whether the unit has the flag
+Results = dict[str, tuple[Fraction, int, bool]]  # the total, the rank, and whether the unit has the flag
 
 
 def _exact(number: float) -> Fraction:
@@ -58,9 +54,7 @@ def points_of_body(unit: Mapping, figures: Mapping) -> Points:
     tasks = Fraction(0)
     for filling in unit["slots"].values():
         part, whole = SHARES[filling["use"]]
-        tasks += _against_target(
-            175, Fraction(100 * figures[part], figures[whole]), filling["with"], 10
-        )
+        tasks += _against_target(175, Fraction(100 * figures[part], figures[whole]), filling["with"], 10)
     total = tasks + sum(_exact(figures[mark]) for mark in ("2.1", "2.2", "3.1"))
     total += PARTY_POINTS[figures["party_class"]]
     total += max(0, 50 - 5 * figures["disciplined"])
@@ -78,9 +72,7 @@ def points_of_commune(unit: Mapping, figures: Mapping) -> Points:
     return total, Fraction(0)
 
 
-def results(
-    units: Sequence[Mapping], rows: Sequence[Mapping], score: Callable[[Mapping, Mapping], Points]
-) -> Results:
+def results(units: Sequence[Mapping], rows: Sequence[Mapping], score: Callable[[Mapping, Mapping], Points]) -> Results:
     """Rank the *units* of each bloc by their *rows*; a shared first place leaves the flag undecided."""
     figures = defaultdict(dict)
     for row in rows:
