@@ -31,7 +31,10 @@ def with_even_results(year, tape):
         for unit in year.registrations["units"]
     ]
     rows = [row for row in year.rows if is_still_known(row["measure"], covenant)]
-    for unit in with_days_of_mergers(covenant, units) if "periods" in covenant else units:
+    reporting_units = units
+    if "periods" in covenant:
+        reporting_units = with_days_of_mergers(covenant, units)
+    for unit in reporting_units:
         rate = tape.of(RATES)
         keys = [f"rate@{period['id']}" for period in covenant.get("periods", ()) if existed(unit, period)]
         rows += [report_row(unit["unit"], key, rate) for key in (keys if "periods" in covenant else ["rate"])]

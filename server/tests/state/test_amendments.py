@@ -147,7 +147,8 @@ def test_a_units_own_exemption_waits_for_the_appraiser_but_its_leave_does_not():
 @pytest.mark.parametrize("locks", [True, False])
 def test_an_answer_that_is_only_a_file_is_marked_for_the_appraiser(locks):
     sample = cut_year(locks=locks)
-    clerk, appraiser = sample.people["a"], sample.people["appraiser"]
+    clerk = sample.people["a"]
+    appraiser = sample.people["appraiser"]
     if locks:
         appraiser.submit("units/a", {"reason": "xin giải trình"}, having="send-back")
     clerk.submit("units/a", {"file:rate": upload("so-truc.txt", "sổ trực")}, having="seen")

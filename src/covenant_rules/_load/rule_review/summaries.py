@@ -72,7 +72,12 @@ def summary_of(
         examples = answer_texts(scorer, [low, high], language)
     else:
         group = "scaled"
-        effect = "level" if question.is_choice else "higher_earns" if rises else "lower_earns"
+        if question.is_choice:
+            effect = "level"
+        elif rises:
+            effect = "higher_earns"
+        else:
+            effect = "lower_earns"
         examples = answer_texts(scorer, every_step(scorer), language)
     return RuleSummary(
         group,
