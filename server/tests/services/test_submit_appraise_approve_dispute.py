@@ -57,6 +57,8 @@ def test_an_edition_cancels_an_approval_only_where_there_was_one(bloc):
 
     assert "Hủy phê duyệt: Giao ước được sửa" in head.get("units/xa-a").text
     assert "Phải thẩm định lại: Giao ước được sửa" in head.get("units/xa-b").text
+    assert "Hủy phê duyệt" not in head.get("history?unit=xa-b").text
+    assert "Giao ước được sửa" in head.get("history?unit=xa-b").text
 
 
 def test_a_form_that_the_office_filled_in_has_no_self_score_and_awaits_a_new_approval(database):

@@ -25,6 +25,7 @@ KINDS = {
     "disputes": _("Không đồng ý"),
     "file": _("Đính kèm tệp"),
     **dict(Signature.Kind.choices),
+    "revoke": _("Hủy thẩm định hoặc phê duyệt"),  # an edition also revokes a mere appraisal
     "votes": _("Ghi phiếu bầu, dữ kiện"),
     "publication": _("Công bố kết quả"),
     "sheet": _("Áp dụng giao ước"),
