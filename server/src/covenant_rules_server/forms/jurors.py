@@ -2,11 +2,14 @@
 
 from __future__ import annotations
 
-from collections.abc import Collection, Container, Iterator, Mapping
+from collections.abc import Container, Iterator, Mapping
 from datetime import date
 from typing import Any
 
+from attrs import evolve
+
 from covenant_rules_server.forms.drafts import new_id, vietnamese
+from covenant_rules_server.services.editions import Draft
 from covenant_rules_server.state.tables import Node, last_day
 
 
@@ -17,29 +20,38 @@ def new_mark(covenant: Mapping[str, Any], node: Node, juror: str, name: str) -> 
     return mark, {"title": title, "juror": juror}
 
 
-def with_jurors(
-    covenant: dict[str, Any], units: Collection[str], newcomers: Mapping[str, str], until: date
-) -> dict[str, Any]:
-    """Return the covenant in which the *newcomers*, given with their names, mark wherever all other *units* do.
+def with_new_jurors(before: Draft, edited: Draft) -> Draft:
+    """Return the *edited* draft in which its new units mark wherever all the units of the draft *before* do.
 
-    A panel of only some units stays as it is, and so does a criterion that ends before the day *until*.
+    A panel of only some units stays as it is, and so does one that the edit has given a newcomer already.
     """
+    old_units = {registration.unit for registration in before.rules.bloc.registrations}
+    bloc = edited.rules.bloc
+    newcomers = [registration for registration in bloc.registrations if registration.unit not in old_units]
+    staying = old_units.intersection(registration.unit for registration in bloc.registrations)
+    if not newcomers or not staying or not bloc.covenant.jurors:
+        return edited
+    periods = bloc.covenant.periods
+    last_period_begins = (periods[-1].valid.first if periods else None) or date.min
+    covenant = edited.rules.definition("covenant")
     measures = covenant.get("measures") or {}
     added: dict[tuple[str, ...], list[str]] = {}  # two lines that share their marks also share the new ones
-    for node in _criteria_until(covenant["contents"], until):
+    for node in _criteria_until(covenant["contents"], last_period_begins):
         for marks in _means_in(node):
             jurors = {measures.get(mark, {}).get("juror") for mark in marks}
-            if not units or jurors != set(units):
+            if not staying <= jurors <= old_units:
                 continue
             panel = tuple(marks)
             if panel not in added:
                 added[panel] = []
-                for unit, name in newcomers.items():
-                    mark, keys = new_mark(covenant, node, unit, name)
+                for newcomer in newcomers:
+                    mark, keys = new_mark(covenant, node, newcomer.unit, newcomer.title.vi)
                     measures[mark] = measures[panel[-1]] | keys  # with the same limits as the other marks
                     added[panel].append(mark)
             marks.extend(added[panel])
-    return covenant
+    if not added:  # the covenant keeps its text and comments
+        return edited
+    return evolve(edited, rules=edited.rules.replace(covenant=covenant))
 
 
 def without_jurors(covenant: dict[str, Any], removed: Container[str]) -> dict[str, Any]:
