@@ -141,3 +141,61 @@ def test_rules_that_name_a_period_with_its_year_hold_next_year():
     new = year_after(cr.load(table(), registrations=[unit("lan")], awards=awards), rows("lan", work=99))
 
     assert cr.conclude(cr.score(new)).classes == {"lan": "top"}
+
+
+def test_a_criterion_that_ends_next_year_keeps_its_last_day():
+    two_each = m.Line(bonus="core.per_case", with_={"each": 2}, at_most=6)
+    winter = m.Dates(date(2026, 10, 1), date(2027, 3, 31))
+    campaign = m.Criterion("campaign", "Campaign", 0, lines=[two_each], when_missing="zero", valid=winter)
+    old = cr.load(table(mark("work"), campaign), registrations=[unit("lan")])
+    new = year_after(old, rows("lan", work=80, campaign=1))
+
+    assert [cr.score(new, period=quarter)["lan"].total for quarter in QUARTERS] == [82, 80, 80, 80]
+
+
+def test_a_change_that_is_planned_for_next_spring_ends_no_other_criterion():
+    def half(name, days):
+        return m.Criterion(name, name.title(), 50, graded=1, valid=days)
+
+    covenant = table(
+        half("old", FIRST_HALF),
+        half("work", SECOND_HALF),
+        half("conduct", m.Dates(last=date(2027, 3, 31))),
+        half("manners", m.Dates(date(2027, 4, 1))),
+    )
+    figures = rows("lan", QUARTERS[:1], work=40, conduct=45) + rows("lan", QUARTERS[1:], work=40, manners=30)
+    new = year_after(cr.load(covenant, registrations=[unit("lan")]), figures)
+
+    assert [cr.score(new, period=quarter)["lan"].total for quarter in QUARTERS] == [85, 70, 70, 70]
+
+
+def leader_of(staff, names):
+    mean = m.Link(from_="staff", take="points", period="each", over="mean", rounding="half_up")
+    links = m.Links(sources={"staff": m.Source(match={"head": names})}, figures={"work": mean})
+    return cr.load(table(), registrations=[unit("head")], links=links, sources={"staff": staff})
+
+
+def test_a_leaver_of_another_covenant_leaves_the_list_of_a_leaders_staff():
+    units = [unit("lan"), unit("minh"), unit("leaver", active=FIRST_HALF)]
+    staff = cr.load(table(), registrations=units, reports=rows("lan", work=50))
+    next_staff = year_after(staff, rows("lan", work=80) + rows("minh", work=90))
+
+    new = year_after(leader_of(staff, ["lan", "minh", "Leaver"]), staff=next_staff)
+    assert cr.score(new)["head"].total == 85
+
+
+def test_a_merged_unit_of_another_covenant_is_not_dropped_from_a_list_unseen():
+    units = [unit("lan"), unit("x"), unit("y"), unit("z", merged_from=["x", "y"], merged_in="q3")]
+    staff = cr.load(table(), registrations=units, reports=rows("lan", work=50))
+    next_staff = year_after(staff, rows("lan", work=80) + rows("z", work=90))
+
+    with pytest.raises(cr.CovenantError, match="E455"):
+        year_after(leader_of(staff, ["lan", "x"]), staff=next_staff)
+
+
+def test_a_last_day_before_the_next_first_period_does_not_end_a_criterion():
+    until_november = m.periods_of(2026)[:11]
+    covenant = table(mark("work", valid=m.Dates(last=date(2026, 12, 31))), periods=until_november)
+    new = year_after(cr.load(covenant, registrations=[unit("lan")]), rows("lan", ["t1"], work=80))
+
+    assert cr.score(new, period="t1")["lan"].total == 80
