@@ -314,3 +314,102 @@ def test_deleting_its_review_confirms_no_rule(tmp_path, delete):
     assert workbook.load().covenant.unconfirmed == ("2",)
     workbook.confirm("2")
     assert workbook.load().covenant.unconfirmed == ()
+
+
+def edit_criteria(workbook, edit):
+    """Call *edit* with the worksheet Criteria and the first row of criterion 2, which is its last criterion."""
+    book = openpyxl.load_workbook(workbook.path)
+    sheet = book.worksheets[0]
+    edit(sheet, next(row[0].row for row in sheet if row[0].value == "2"))
+    book.save(workbook.path)
+
+
+def clear_visible_cells(sheet, first_row):
+    for row in sheet.iter_rows(min_row=first_row):
+        for cell in row:
+            if sheet.cell(1, cell.column).value != "review":
+                cell.value = None
+
+
+def type_row(sheet, row, *values):
+    for column, value in enumerate(values, 1):
+        sheet.cell(row, column).value = value
+
+
+def delete_rows(sheet, first_row):
+    sheet.delete_rows(first_row, sheet.max_row)
+
+
+def type_a_heading_over_it(sheet, first_row):
+    clear_visible_cells(sheet, first_row)
+    type_row(sheet, first_row, "2", "Phong trào", "Tiêu chí", 20)
+    type_row(
+        sheet, first_row + 1, "2a", "Văn nghệ", "– Tiêu chí", 20, "A person enters the points, from 0 to 20 points."
+    )
+
+
+def type_a_line_over_it(sheet, first_row):
+    clear_visible_cells(sheet, first_row)
+    type_row(sheet, first_row, None, None, "Penalty", None, "Mỗi lần muộn trừ 1 điểm")
+
+
+@pytest.mark.parametrize("confirmed_before", [(), ("2",)])
+@pytest.mark.parametrize(
+    ("edit", "criteria"),
+    [
+        (delete_rows, ["1"]),
+        (clear_visible_cells, ["1"]),
+        (type_a_line_over_it, ["1"]),
+        (type_a_heading_over_it, ["1", "2a"]),
+    ],
+)
+def test_the_review_of_a_criterion_goes_with_it(tmp_path, edit, criteria, confirmed_before):
+    rows = [["Dự họp", "20", "Mỗi lần vắng trừ 2 điểm"], ["Sáng kiến", "20", "Mỗi sáng kiến được 2 điểm"]]
+    workbook = Workbook.imported(tmp_path, rows)
+    workbook.confirm(*confirmed_before)
+    workbook.criterion("I", points=20 * len(criteria))
+
+    edit_criteria(workbook, edit)
+
+    covenant = workbook.load().covenant
+    assert [criterion.id for criterion in covenant.criteria] == criteria
+    assert covenant.unconfirmed == ("1",)
+
+
+def test_a_correction_of_a_deleted_criterion_is_named(tmp_path):
+    workbook = Workbook.imported(tmp_path, [row[1:] for row in TABLE[1:]])
+    workbook.review("2", correction="Mỗi lần vắng trừ 1 điểm", state="Đã xác nhận")
+    workbook.criterion("I", points=10)
+
+    edit_criteria(workbook, delete_rows)
+
+    assert "E932" in workbook.warnings()
+
+
+@pytest.mark.parametrize("delete", [delete_row_of_second, delete_worksheet])
+def test_a_deleted_row_comes_back_with_its_proposal(tmp_path, delete):
+    by_plan = ["Trồng rừng", "30", "Đạt chỉ tiêu được giao: đủ điểm; không đạt thì tính theo tỷ lệ"]
+    workbook = Workbook.imported(tmp_path, [["Dự họp", "20", "Mỗi lần vắng trừ 2 điểm"], by_plan])
+    proposal = workbook.shown("2")["correction"]
+
+    book = openpyxl.load_workbook(workbook.path)
+    delete(book)
+    book.save(workbook.path)
+    workbook.refresh()
+
+    assert "Trồng rừng" in proposal
+    assert workbook.shown("2")["correction"] == proposal
+
+
+def test_an_unfinished_proposal_is_kept_as_it_was_edited(tmp_path):
+    by_plan = ["Trồng rừng", "30", "Đạt chỉ tiêu được giao: đủ điểm; không đạt thì tính theo tỷ lệ"]
+    workbook = Workbook.imported(tmp_path, [by_plan, ["Trồng lúa", *by_plan[1:]]])
+
+    workbook.review("1", correction="Hỏi “Trồng rừng (ha)”, càng cao càng tốt, cộng lại: theo quy tắc chung.")
+    book = openpyxl.load_workbook(workbook.path)
+    review = book.worksheets[-1]
+    review.delete_rows(review.max_row)  # the shared rule
+    book.save(workbook.path)
+    workbook.refresh()
+
+    assert "càng cao càng tốt" in workbook.shown("1")["correction"]

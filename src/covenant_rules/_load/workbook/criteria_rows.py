@@ -17,6 +17,7 @@ from covenant_rules._common.names import name_key
 from covenant_rules._engine.compiled.covenant import MAX_HEADINGS
 from covenant_rules._load.tabular.grid import Box
 from covenant_rules._load.workbook.cell_syntax import UNKNOWN_WORD
+from covenant_rules._load.workbook.review import REVIEW
 from covenant_rules._load.workbook.typed_rules import TypedRule, is_typed
 from covenant_rules._load.workbook.workbook_values import WorkbookValues
 from covenant_rules._load.workbook.worksheet_tables import Row
@@ -91,6 +92,8 @@ def read_criteria(book: WorkbookValues, rows: Iterator[Row]) -> None:
     }
     outline = _Outline(parents=[_Node((), book.values, "contents")])
     for row in rows:
+        if all(key == REVIEW for key, _ in row):  # people clear only the cells that they see
+            continue
         text, span = _kind_as_written(row)
         label, level = _split_level(text, kinds_by_label)
         kind = kinds_by_label.get(name_key(label))
@@ -107,6 +110,8 @@ def read_criteria(book: WorkbookValues, rows: Iterator[Row]) -> None:
             continue
 
         parent, list_key = place
+        if list_key == "criteria":  # a heading has no rule to confirm
+            parent.body.pop(REVIEW, None)
         node = _add_node(book, parent, list_key, kind.key, span)
         outline.remember(node, kind, level)
         other_cells = _take_typed_rule(book, row, node, parent, kind)
@@ -164,6 +169,8 @@ def _take_typed_rule(
 
 def _fill_node(book: WorkbookValues, node: _Node, kind: str, row: Row) -> None:
     """Put the cells of a content, criterion or line into its body."""
+    if kind != "criterion":  # the hidden cell is left from a criterion that was typed over
+        row = [(key, box) for key, box in row if key != REVIEW]
     # The one column `rule` stands for several keys of the YAML. A ready criterion goes under `use`.
     if kind == "criterion":
         row = [_as_use(key, box) for key, box in row]
