@@ -251,6 +251,22 @@ def test_points_reach_their_computed_floor(share, level):
     assert class_under(floor, part - 1, whole) is None
 
 
+@settings(max_examples=5, deadline=None)
+@given(SHARES, st.sampled_from(["criteria", "contents"]))
+@example((1, 3), "criteria")
+@example((4, 7), "contents")
+@example((2, 3), "criteria")
+def test_a_computed_rate_reaches_the_same_computed_floor(share, level):
+    part, whole = share
+    percent = 100 * part / whole
+    top = m.ClassRule("top", "Top", ">= 0", floors=m.Floors(**{level: percent}), otherwise="none")
+    reports = [{"unit": "same", "a": percent}, {"unit": "less", "a": percent - 0.000001}]
+    awards = m.Awards(compare="exact", classes=[top])
+    bloc = cr.load(cr.covenant_of("Floors", [rate("a")]), reports=reports, awards=awards)
+
+    assert dict(cr.conclude(cr.score(bloc)).classes) == {"same": "top", "less": None}
+
+
 def test_a_typed_floor_is_never_moved():
     assert class_under(m.Floors(criteria=66.67), 20, 30) is None
 
