@@ -3,6 +3,7 @@
 import copy
 import importlib
 import inspect
+import linecache
 import pickle
 import subprocess
 import sys
@@ -195,6 +196,91 @@ def test_the_rule_of_a_script_with_an_alias_can_be_sent_by_value(tmp_path):
     rule = pickle.loads(subprocess.check_output([sys.executable, script]))
 
     assert rule("cao") == 10
+
+
+MAIN_BLOCK = f"""{TOP}
+import multiprocessing
+from concurrent.futures import ProcessPoolExecutor
+import covenant_rules as cr
+
+if __name__ == "__main__":
+    levels = RISING
+
+    @declare
+    def order(level: {LEVEL}, /) -> Points:
+        return 5 * level
+
+    bloc = cr.load(cr.covenant_of("Year", [cr.Criterion("1", "Level", 10, rule=order)]), reports={ROWS!a})
+    with ProcessPoolExecutor(1, multiprocessing.get_context("spawn")) as pool:
+        print(*(result.total for result in pool.submit(cr.score, bloc).result()))
+"""
+
+
+@pytest.mark.slow
+def test_a_worker_scores_a_rule_from_the_main_block_of_a_script(tmp_path):
+    script = tmp_path / "script.py"
+    script.write_text(MAIN_BLOCK, encoding="utf-8")
+
+    assert subprocess.check_output([sys.executable, script], text=True).split() == ["10", "5", "0"]
+
+
+def test_a_pickle_keeps_a_function_that_the_worker_has(imported, tmp_path):
+    module = imported(tmp_path, STYLES["plain"])
+
+    (line,) = pickle.loads(pickle.dumps(cr.load(covenant_with(module.order)))).covenant.lines
+
+    assert line.rule.function is module.order
+
+
+# A source that runs again, among the names of its last run.
+
+
+def test_each_style_gives_the_same_points_after_a_reload(module):
+    importlib.reload(module)
+
+    assert {level: cr.evaluate(covenant_with(module.order), {"1": level}).points for level in POINTS} == POINTS
+
+
+def run_cell(source, names, file, monkeypatch):
+    monkeypatch.setitem(linecache.cache, file, (len(source), None, source.splitlines(keepends=True), file))
+    exec(compile(source, file, "exec"), names)
+
+
+LATER = LEVEL.replace("levels", "LATER")
+DEFINED_BELOW = {
+    "type": single("Level", after=f"Level = {LEVEL}"),
+    "quoted": single("'Level'", after=f"Level = {LEVEL}"),
+    "__future__": FUTURE + single("Level", after=f"Level = {LEVEL}"),
+    "alias": STYLES["type alias below"].replace("names=levels", "names=('thấp', 'vừa', 'cao')"),
+    "constant": single(LATER, after="LATER = RISING"),
+    "constant of an alias": single("Level", before=f"type Level = {LATER}", after="LATER = RISING"),
+    "beside a star": single("Level", before="from math import *", after=f"Level = {LEVEL}"),
+}
+
+
+@pytest.mark.parametrize("style", DEFINED_BELOW)
+def test_a_name_below_its_rule_is_not_taken_from_the_last_run(style, monkeypatch):
+    names = {"__name__": "notebook"}
+    source = DEFINED_BELOW[style]
+    run_cell(source.replace("thấp", "kém"), names, "<first>", monkeypatch)
+    run_cell(source, names, "<second>", monkeypatch)
+
+    assert {level: cr.evaluate(covenant_with(names["order"]), {"1": level}).points for level in POINTS} == POINTS
+
+
+def test_an_enum_below_its_rule_is_the_same_in_the_body_after_a_reload(imported, tmp_path):
+    grade = "from enum import Enum\nclass Grade(Enum):\n    POOR = 'kém'\n    GOOD = 'tốt'"
+    source = single('Annotated[Grade, Quantity("level", names=("kém", "tốt"))]', after=grade)
+    module = importlib.reload(imported(tmp_path, source.replace("5 * level", "10 if level is Grade.GOOD else 1")))
+
+    assert cr.evaluate(covenant_with(module.order), {"1": "tốt"}).points == 10
+
+
+@pytest.mark.parametrize("before", ["from styled.types import *", "from .types import *", f"Level = {LEVEL}"])
+def test_a_name_from_above_stays_although_it_is_defined_again_below(before, imported, tmp_path):
+    source = single("Level", before=before, after=f"levels = RISING[::-1]\nLevel = {LEVEL}")
+
+    assert imported(tmp_path, source, types=TYPES).order("cao") == 10
 
 
 def test_a_name_that_is_never_defined_is_reported_when_the_rule_is_read(imported, tmp_path):

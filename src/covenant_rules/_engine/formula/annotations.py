@@ -3,8 +3,8 @@
 Python evaluates an annotation, and the value of a `type` statement, only when somebody first asks for it. By then the
 variable of a loop has moved on, and every rule that the loop declared would get the levels of its last round.
 So declaring a rule evaluates them at once. If they name something that is defined further down, they wait, with a
-*snapshot* of the names that have a value already. An *evaluator* is a function that Python compiles from annotations
-or from a `type` statement.
+*snapshot* of the names that have a value already. What an earlier run of the module has left over counts as no value.
+An *evaluator* is a function that Python compiles from annotations or from a `type` statement.
 """
 
 from __future__ import annotations
@@ -28,6 +28,7 @@ from typing import (
 from attrs import frozen
 
 from covenant_rules._common.semantics import undone
+from covenant_rules._engine.formula.leftovers import left_over_names
 from covenant_rules._engine.formula.quantity import Quantity
 
 # The correction before which annotations were evaluated when the rule was first read, and an alias could hide a type.
@@ -92,21 +93,33 @@ type _Snapshots = Mapping[FunctionType, _Snapshot]
 def _as_of_now(function: FunctionType, annotate: FunctionType) -> Callable[[], dict[str, Any]]:
     """Return a function that gives the annotations of *function*, whatever is assigned to their names later."""
     module_names = _module_names(function)
-    present_names = module_names | _local_names(function)
+    left_over = left_over_names(module_names)
+    present_names = _without(left_over, module_names) | _local_names(function)
     written = None
     # A name may be defined further down. Any other fault comes again, and is reported, when the rule is read.
     with suppress(Exception):
-        written = function.__annotations__
-        return _evaluated(written, present_names, snapshots={}).copy
+        if not _names_any(annotate, left_over):
+            written = function.__annotations__
+            evaluators = _evaluators(annotate) if left_over else ()
+            if not any(_names_any(evaluator, left_over) for evaluator in evaluators):
+                return _evaluated(written, present_names, snapshots={}).copy
 
     # `Format.FORWARDREF` is no help here: it would pass its placeholders into `Quantity(high=LIMIT)` and `Text(…)`.
-    snapshots = _take_snapshots(annotate)
+    snapshots = _take_snapshots(annotate, left_over)
 
     def evaluate_later() -> dict[str, Any]:
         annotations = written or _run(annotate, snapshots)
         return _evaluated(annotations, module_names | present_names, snapshots)
 
     return evaluate_later
+
+
+def _names_any(evaluator: FunctionType, names: set[str]) -> bool:
+    return not names.isdisjoint(evaluator.__code__.co_names)
+
+
+def _without(left_over: set[str], module_names: dict[str, Any]) -> dict[str, Any]:
+    return {name: value for name, value in module_names.copy().items() if name not in left_over}
 
 
 def _module_names(function: Callable[..., object]) -> dict[str, Any]:
@@ -197,16 +210,25 @@ def _evaluator_of_alias(value: object) -> FunctionType | None:
     return None
 
 
-def _take_snapshots(annotate: FunctionType) -> _Snapshots:
-    """Return a snapshot for *annotate*, and for the evaluator of each alias that it can see."""
-    snapshots = {}
+def _evaluators(annotate: FunctionType) -> set[FunctionType]:
+    """Return *annotate*, and the evaluator of each alias that it can see."""
+    found = set()
     waiting = [annotate]
     while waiting:
         evaluator = waiting.pop()
-        if evaluator not in snapshots:
-            cells = tuple(map(_copy_of_cell, evaluator.__closure__ or ()))
-            snapshots[evaluator] = _Snapshot(dict(evaluator.__globals__), cells)
+        if evaluator not in found:
+            found.add(evaluator)
             waiting += filter(None, map(_evaluator_of_alias, _visible_values(evaluator)))
+    return found
+
+
+def _take_snapshots(annotate: FunctionType, left_over: set[str]) -> _Snapshots:
+    """Return a snapshot for each evaluator of *annotate*, without the names that are *left_over* in its module."""
+    snapshots = {}
+    for evaluator in _evaluators(annotate):
+        omitted = left_over if evaluator.__globals__ is annotate.__globals__ else set()
+        cells = tuple(map(_copy_of_cell, evaluator.__closure__ or ()))
+        snapshots[evaluator] = _Snapshot(_without(omitted, evaluator.__globals__), cells)
     return snapshots
 
 

@@ -108,12 +108,14 @@ class Rule:
         return hash(self.id)
 
     def __reduce_ex__(self, protocol: SupportsIndex) -> str | tuple[Any, ...]:
-        """Leave the function out of a pickle if no module holds it by its name, as one from a factory or a loop."""
+        """Pickle the function apart, so that a worker which cannot find it by its name still gets the formula."""
+        if self.function is None:
+            return object.__reduce_ex__(self, protocol)
         try:
-            pickle.dumps(self.function)
-        except pickle.PicklingError:
-            return object.__reduce_ex__(evolve(self, function=None), protocol)
-        return object.__reduce_ex__(self, protocol)
+            function = pickle.dumps(self.function)
+        except pickle.PicklingError:  # it comes from a factory or a loop
+            function = pickle.dumps(None)
+        return _with_function, (evolve(self, function=None), function)
 
     def __deepcopy__(self, _: object) -> Self:
         """Return the rule itself, which keeps its function."""
@@ -210,6 +212,14 @@ class Rule:
         if self.takes_points:
             _check_fixed_points(self, earned, to_exact_number(settings[POINTS_SETTING]))
         return earned
+
+
+def _with_function(rule: Rule, function: bytes) -> Rule:
+    """Return an unpickled *rule* with its pickled *function*, if this process has that function."""
+    try:
+        return evolve(rule, function=pickle.loads(function))  # noqa: S301  (a part of the pickle that is being read)
+    except AttributeError:  # a worker runs neither a notebook nor the main block of a script
+        return rule
 
 
 def fingerprint_of(reading: Reading) -> str:
