@@ -231,6 +231,13 @@ def test_a_decimal_that_a_rule_makes_refuses_no_other_division(body):
     assert [rule.points(n) for n in range(9)] == [plain(n) for n in range(9)]
 
 
+@pytest.mark.parametrize("kind", ["Fraction", "Decimal", "float"])
+def test_a_number_may_be_converted_by_from_number(kind):
+    _, rule = declared(f"{kind}.from_number(n) / 10", ["n"], DECIMALS)
+
+    assert rule.points(3) == Fraction(3, 10)
+
+
 def test_a_day_is_still_its_ordinal():
     direct, rule = declared("sent - due + (due in [DUE.toordinal()])", ["sent", "due"])
 

@@ -282,7 +282,8 @@ class _StandInType(type):
 
 def _class_like(real: type, convert: Callable[..., object]) -> type:
     """Return the stand-in for the class *real*, whose constructors all call *convert*."""
-    names = ["convert", *(name for name in ("from_float", "from_decimal") if hasattr(real, name))]
+    constructors = ("from_float", "from_decimal", "from_number")
+    names = ["convert", *(name for name in constructors if hasattr(real, name))]
     members = {"real_class": real, **dict.fromkeys(names, staticmethod(convert))}
     # `Fraction` is an abstract base class, which would ask each of its subclasses in every `isinstance`.
     bases = () if real is Fraction else (real,)
