@@ -110,3 +110,55 @@ def test_the_commands_decide_explain_and_sign_a_quarter(tmp_path, capsys):
     assert command("record", folder, "--chain", chain)[0] == 0
     assert command("verify", chain)[0] == 0
     assert len(list(chain.iterdir())) == 3
+
+
+def with_cell(path, key, text):
+    """Return the year of the workbook, after *text* was typed beside *key* on General."""
+    book = openpyxl.load_workbook(path)
+    (row,) = [row for row in book["Quy định chung"] if row[2].value == key]
+    row[1].value = text
+    book.save(path)
+    return cr.load(path)
+
+
+@pytest.mark.parametrize(
+    "text",
+    [
+        "[{id: t1, title: Tháng 1}, {id: t2, title: Tháng 2}]",
+        "- {id: t1, title: Tháng 1}\n- {id: t2, title: Tháng 2}",
+        "- id: t1\n  title: Tháng 1\n- id: t2\n  title: Tháng 2",
+    ],
+)
+def test_the_periods_may_be_typed_as_any_list_of_yaml(tmp_path, text):
+    bloc = with_cell(written(tmp_path, awards(classes=ladder())), "periods", text)
+
+    assert [(period.id, period.title.vi) for period in bloc.covenant.periods] == [("t1", "Tháng 1"), ("t2", "Tháng 2")]
+
+
+@pytest.mark.parametrize("text", ["Tháng 1\nTháng 2", "Tháng 1: 1", "- Tháng 1\n- Tháng 2"])
+def test_the_help_for_periods_that_are_no_list_has_an_example_that_works(tmp_path, text):
+    path = written(tmp_path, awards(classes=ladder()))
+    with pytest.raises(cr.CovenantError, match="E201") as refusal:
+        with_cell(path, "periods", text)
+    example = refusal.value.diagnostics[0].help("en").split("`")[-2]
+
+    assert with_cell(path, "periods", example).covenant.period_ids == ("t1", "t2")
+
+
+REPRIMAND = "{unit: lan, kind: reprimand, period: q1}"
+
+
+@pytest.mark.parametrize(
+    ("key", "on_lines", "in_brackets"),
+    [
+        ("ranking.tie_breakers", "- bonus\n- penalty", "[bonus, penalty]"),
+        ("awards.facts.violations", f"- {REPRIMAND}", f"[{REPRIMAND}]"),
+        ("awards.facts.violations", "- unit: lan\n  kind: reprimand\n  period: q1", f"[{REPRIMAND}]"),
+        ("awards.facts.groups", "staff:\n- lan\n- minh", "{staff: [lan, minh]}"),
+    ],
+)
+def test_any_list_in_a_cell_may_stand_on_several_lines(tmp_path, key, on_lines, in_brackets):
+    path = written(tmp_path, RULES)
+    one, other = (with_cell(path, key, text) for text in (on_lines, in_brackets))
+
+    assert (one.covenant.ranking, one.awards.year) == (other.covenant.ranking, other.awards.year)

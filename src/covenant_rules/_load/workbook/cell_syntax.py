@@ -1,4 +1,4 @@
-"""How a cell of `covenant.xlsx` holds a list or a mapping: in lines such as `>= 90: 5`, or else as YAML in brackets.
+"""How a cell of `covenant.xlsx` holds a list or a mapping: in lines such as `>= 90: 5`, or else as YAML.
 
 The form depends on the cell's key. The policy's `facts` have *sections* such as `ballots` and `violations`; a cell
 tells them by unit. The words that stand for ids are defined in `cell_words`, and may be imported from here too.
@@ -52,8 +52,9 @@ _DECISION_FIELDS = ("class", "authority", "because")
 _LINE = re.compile(r"(.+?)\s*:\s*(.+)")  # `each: 0,5`
 # `Mức 1: tốt: 5` (level 1: good): what comes before the points may have a colon.
 _TABLE_LINE = re.compile(r"(.+?)\s*:\s*([^:]+|[{\[].+)")
-_UNQUOTED_LIMIT = re.compile(r"(:\s*)([<>][^,}\]]*)")  # in `{is: >= 85}`
+_UNQUOTED_LIMIT = re.compile(r"(:\s*)([<>][^,}\]\n]*)")  # in `{is: >= 85}`
 _YAML_STARTS = ("{", "[", '"', "'")
+_LIST_UNDER_NAME = re.compile(r".+:\n *- ")  # `east:`, and then `- an` on the next line
 
 
 def cell_text(value: object, key: str = "") -> str:
@@ -101,7 +102,7 @@ def cell_value(text: str, at: Span, key: str = "") -> Any:
     Raises:
         SpecError: it is YAML with a mistake, or has a line twice.
     """
-    if text.startswith(_YAML_STARTS):  # `{each: 0.5}`
+    if _is_yaml(text, key):
         return _parse_inline_yaml(text, at)
     nothing = word("worksheets.nothing")
     if text in (nothing.vi, nothing.en):  # `không có` (none at all)
@@ -127,6 +128,20 @@ def cell_value(text: str, at: Span, key: str = "") -> Any:
     return mapping
 
 
+def _is_yaml(text: str, key: str = "") -> bool:
+    """Say whether a cell holds YAML, as `{each: 0.5}` or a list with dashes does.
+
+    Where a line begins with a name, as that of a level or a unit, a dash alone may belong to the name.
+    """
+    if text.startswith(_YAML_STARTS):
+        return True
+    if key == "review":  # its text is free
+        return False
+    if text.startswith("- ") and key in ("periods", "ballots", "reports", "tasks", *LISTED, *NAMES):
+        return True
+    return text.startswith(("- {", "- unit:", "- person:")) or bool(_LIST_UNDER_NAME.match(text))
+
+
 def _nested_value(line: str, at: Span) -> Any:
     """Return the entry of a list that a line states: `not: award: flag` is `{"not": {"award": "flag"}}`."""
     match = None if line.startswith(_YAML_STARTS) else _LINE.fullmatch(line)
@@ -142,7 +157,7 @@ def _nested_value(line: str, at: Span) -> Any:
 
 def unit_lines(text: str, at: Span) -> list[dict[str, Any]]:
     """Return each line `unit: words` of a cell as a mapping of its own; none if the cell holds anything else."""
-    if text.startswith(_YAML_STARTS):
+    if _is_yaml(text):
         return []
     matches = [_LINE.fullmatch(line.strip()) for line in text.split("\n") if line.strip()]
     if not all(matches):
