@@ -5,6 +5,7 @@ from __future__ import annotations
 from fractions import Fraction
 
 import docx
+import openpyxl
 import pytest
 from tests.load.rule_text.worded import confirmed
 from tests.office.drafting.tables import as_csv, as_docx, as_xlsx, rows_of
@@ -397,6 +398,19 @@ def test_a_title_gives_the_period_unless_it_is_of_another_year(load):
     assert totals(load(titled(2026), **terms)) == {"a": 39.5}
     with pytest.raises(cr.CovenantError, match="E621"):
         load(titled(2025), **terms)
+
+
+def test_a_workbook_of_scoring_tables_may_be_called_after_its_last_quarter(load, tmp_path):
+    book = openpyxl.Workbook()
+    book.remove(book.active)
+    for number in (1, 2):
+        worksheet = book.create_sheet(f"Sheet{number}")
+        for row in ([f"BẢNG CHẤM ĐIỂM QUÝ {number}"], ["Đơn vị: A"], *FIRST):
+            worksheet.append(row)
+    book.save(tmp_path / "Quý 2.xlsx")
+    periods = [{"id": f"q{number}", "title": f"Quý {number}", "weight": 1} for number in (1, 2)]
+
+    assert totals(load({}, periods=periods)) == {"A": 39.5}
 
 
 @pytest.mark.slow

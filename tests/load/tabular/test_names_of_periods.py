@@ -207,6 +207,41 @@ def test_a_workbook_may_be_called_after_its_last_month(tmp_path, name):
     assert marks(workbook(tmp_path, [HEADER, MARK], sheet="Tháng 1", name=name)) == {"t1": 80}
 
 
+def worksheets(tmp_path, name, titles):
+    """Write a worksheet for each name in *titles*. Lan's marks are 81, 82 and so on."""
+    book = openpyxl.Workbook()
+    book.remove(book.active)
+    for mark, (sheet, title) in enumerate(titles.items(), 81):
+        worksheet = book.create_sheet(sheet)
+        for row in ([title], HEADER, [LAN, mark]):
+            worksheet.append(row)
+    book.save(tmp_path / f"{name}.xlsx")
+    return tmp_path / f"{name}.xlsx"
+
+
+@pytest.mark.parametrize("name", ["Tháng 3", *FILES_OF_MARCH])
+@pytest.mark.parametrize("sheet", ["Sheet{}", "Tháng {}"])
+def test_a_workbook_may_be_called_after_one_of_its_tables(tmp_path, name, sheet):
+    titles = {sheet.format(month): f"BẢNG TỔNG HỢP THÁNG {month} NĂM 2026" for month in (1, 2, 3)}
+
+    assert marks(worksheets(tmp_path, name, titles)) == {"t1": 81, "t2": 82, "t3": 83}
+
+
+@pytest.mark.parametrize(
+    "titles",
+    [
+        {"Sheet1": "Tháng 2"},
+        {"Sheet1": "Tháng 1", "Sheet2": "Tháng 2"},
+        {"Sheet1": "Tháng 2", "Sheet2": "BẢNG TỔNG HỢP"},
+        {"Tháng 1": "Tháng 2", "Tháng 3": "Tháng 3"},
+    ],
+    ids=str,
+)
+def test_further_worksheets_excuse_no_forgotten_title(tmp_path, titles):
+    with pytest.raises(cr.CovenantError, match="E619"):
+        load(worksheets(tmp_path, "Tháng 3", titles))
+
+
 def test_a_worksheet_that_is_named_after_a_team_names_no_month(tmp_path):
     path = workbook(tmp_path, ["Kỳ 3", ["Chỉ tiêu", "Kết quả"], ["Điểm", 80]], sheet="T1")
     bloc = cr.load(covenant(NUMBERED), registrations=[m.Registration("to-1", "T1")], reports=path)

@@ -36,10 +36,15 @@ from covenant_rules._load.scoring_tables.printed import match_points
 from covenant_rules._load.scoring_tables.rows import PrintedRow, printed_rows
 from covenant_rules._load.scoring_tables.table import ScoringTable, find_scoring_tables
 from covenant_rules._load.scoring_tables.words import number
-from covenant_rules._load.tabular.captions import asks_for_person, read_caption
+from covenant_rules._load.tabular.captions import (
+    asks_for_person,
+    captions_of_one_file,
+    read_caption,
+)
 from covenant_rules._load.tabular.cells import UNIT, Cell
 from covenant_rules._load.tabular.grid import Grid
 from covenant_rules._load.tabular.labels import PERSON, column_role
+from covenant_rules._load.tabular.layout import Figures
 from covenant_rules._load.tabular.period_checks import caption_refusals
 from covenant_rules._load.tabular.vocabulary import Vocabulary
 
@@ -75,15 +80,18 @@ def read_scoring_tables(
     copies = list(_copies_for_scores(visible, bloc, vocabulary))
     if not copies:
         return None
-    cells: list[Cell] = []
-    for copy, matching in copies:
+    captions = []
+    for copy, _ in copies:
         first = _first_table(copy)
         # The text above the table may say whose scores these are, and of which period.
         grid = _with_letterhead(first.grid, first.preamble, grids)
         if len(copies) == 1 and not vocabulary.unit_titles:
             # With nobody registered, the worksheet's name is no unit's: every unit's file has the same.
             grid = evolve(grid, sheet=None)
-        cells += _read_copy(copy, matching, grid, vocabulary, problems)
+        captions.append(read_caption(grid, (), vocabulary))
+    cells: list[Cell] = []
+    for (copy, matching), caption in zip(copies, captions_of_one_file(captions), strict=True):
+        cells += _read_copy(copy, matching, caption, vocabulary, problems)
     read_grids = {table.grid for copy, _ in copies for table in copy}
     problems += _grid_warnings(grids, read_grids)
     return cells
@@ -241,17 +249,20 @@ def _with_letterhead(table: Grid, preamble: Sequence[str], grids: Sequence[Grid]
 
 
 def _read_copy(
-    copy: Copy, matching: Matching, grid: Grid, vocabulary: Vocabulary, problems: list[Diagnostic]
+    copy: Copy,
+    matching: Matching,
+    caption: Figures,
+    vocabulary: Vocabulary,
+    problems: list[Diagnostic],
 ) -> Iterator[Cell]:
     """Yield the report's cells for each filled column of scores in one printed copy of the covenant.
 
     Each column needs a unit, and a period if the covenant has periods. They come from its header, or else from the text
-    above the table, the caption of *grid*. If one stays unknown, that is reported and the reading stops.
+    above the table, its *caption*. If one stays unknown, that is reported and the reading stops.
     """
     covenant = vocabulary.covenant
     registered = vocabulary.unit_titles
     location = _first_table(copy).grid.span(1, 1)
-    caption = read_caption(grid, (), vocabulary)
     filled = _filled_columns(copy, matching, vocabulary, problems)
     if not filled:
         problems.append(diagnostic(NOT_FILLED, location))

@@ -20,6 +20,7 @@ from covenant_rules._common.diagnostics import (
 )
 from covenant_rules._common.language import Text, id_of, word
 from covenant_rules._common.names import clean_name
+from covenant_rules._load.tabular.captions import captions_of_one_file
 from covenant_rules._load.tabular.cells import BLOC, MEASURE, NOTE, STAGE, TASK, UNIT, VALUE, Cell
 from covenant_rules._load.tabular.date_order import refuse_unclear_dates, shows_month_first
 from covenant_rules._load.tabular.doubtful_rows import check_doubtful_rows
@@ -103,6 +104,10 @@ def tables_by_grid(grids: Sequence[Grid], vocabulary: Vocabulary) -> dict[Grid, 
         for table in tables:
             table.layout = under_caption(table.layout, table.caption, vocabulary)
         by_grid[grid] = tables
+    all_tables = list(chain(*by_grid.values()))
+    captions = captions_of_one_file([table.caption for table in all_tables])
+    for table, caption in zip(all_tables, captions, strict=True):
+        table.caption = caption
     return by_grid
 
 
