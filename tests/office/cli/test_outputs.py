@@ -3,6 +3,7 @@
 from pathlib import Path
 
 import pytest
+from attrs import evolve
 
 import covenant_rules as cr
 from covenant_rules import model
@@ -62,6 +63,21 @@ def test_a_second_record_moves_the_first_aside():
     assert run(["record", "y", "--out", "2026.json"]) == 0
     assert Path("ban-cu/1/2026.json").read_bytes() == first
     assert cr.verify(Path("2026.json").read_bytes()).standings["an"].total == 80
+
+
+@pytest.mark.parametrize("path", ["y", "."])
+def test_a_workbook_is_kept_only_if_it_is_of_another_edition(path):
+    line = ["score", path, "--out", "s.xlsx", "--jobs", "1"]
+    assert run(line) == 0
+    Path("y/reports.csv").write_text("unit,a\nan,80\n", encoding="utf-8")
+    assert run(line) == 0
+    assert not Path("ban-cu").exists()
+
+    earlier = Path("s.xlsx").read_bytes()
+    for folder in ("y", "z"):
+        Path(folder, "covenant.yaml").write_text(model.to_yaml(evolve(COVENANT, edition="2027")), encoding="utf-8")
+    assert run(line) == 0
+    assert Path("ban-cu/1/s.xlsx").read_bytes() == earlier
 
 
 @pytest.mark.parametrize("line", ["score y --out y/scores.csv", "score y --out s.json", "schema --out r.json"])

@@ -8,11 +8,12 @@ from __future__ import annotations
 from collections.abc import Collection, Iterable, Iterator, Mapping, Sequence
 from decimal import Decimal
 from fractions import Fraction
+from hashlib import sha256
 
 from covenant_rules._api.folders.results import COLUMNS, FolderRow, ScoredFolder
 from covenant_rules._common.diagnostics import ReportError, diagnostic, render_diagnostics
 from covenant_rules._common.language import Language, Text, say
-from covenant_rules._common.stages import stage_name
+from covenant_rules._common.stages import stage_key, stage_name
 from covenant_rules._explain.account.mid_year import mid_year_notice
 from covenant_rules._office.xlsx.writer import (
     LINE_HEIGHT,
@@ -42,7 +43,7 @@ def folders_workbook(folders: Iterable[ScoredFolder], language: Language) -> byt
             raise ReportError(diagnostic("E592", limit=MAX_ROWS))
         scored_folders.append(scored)
 
-    book = Book(say("folders.results", language))
+    book = Book(say("folders.results", language), _occasion(scored_folders))
     widths = {column: 16 if column in NARROW_COLUMNS else 30 for column in COLUMNS}
     rows = (_cells(row, scored, language) for scored in scored_folders for row in scored.rows)
     _write_worksheet(book, "results", widths, rows, language)
@@ -52,6 +53,13 @@ def folders_workbook(folders: Iterable[ScoredFolder], language: Language) -> byt
     if notes:
         _write_worksheet(book, "notes", {"folder": 30, "note": 120}, notes, language)
     return book.to_bytes()
+
+
+def _occasion(folders: Iterable[ScoredFolder]) -> str:
+    """Return what tells this table from one of other covenants, editions or stages; a hash, since these may be many."""
+    first_rows = (scored.rows[0] for scored in folders if scored.rows)
+    occasions = {(row.covenant_title, row.edition, stage_key(row.stage)) for row in first_rows}
+    return sha256(ascii(sorted(occasions)).encode()).hexdigest()
 
 
 def _cells(row: FolderRow, scored: ScoredFolder, language: Language) -> Collection[object]:
