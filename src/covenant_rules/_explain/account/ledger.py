@@ -106,7 +106,11 @@ class Entry(DeferredField):
 
 @frozen
 class Account:
-    """A content or criterion of the account, with its points, its standard, and what it rests on."""
+    """A content or criterion of the account, with its points, its standard, and what it rests on.
+
+    The *standard* is the one that the covenant states. An exemption, a post or a criterion's dates may leave the unit
+    less to earn, and the printed account then gives that instead.
+    """
 
     id: str
     title: Text
