@@ -56,7 +56,7 @@ def _converter() -> Converter:
     # The records of earlier releases lack these fields, and must be written again just as they were.
     later_fields: dict[type, tuple[str, ...]] = {
         ResultColumn: ("scale",),
-        Extract: ("idle", "unranked", "barred", "awards", "people", "violations"),
+        Extract: ("idle", "unranked", "barred", "awards", "people", "violations", "merged_away"),
     }
     for kind, names in later_fields.items():
         overrides: dict[str, Any] = dict.fromkeys(names, optional)

@@ -146,6 +146,36 @@ def test_a_former_unit_does_not_take_the_flag_where_its_bloc_takes_part():
     assert [given.unit for given in cr.conclude(cr.score(province)).awards] == ["north"]
 
 
+def merged_without_a_period():
+    """X is unranked and has become Z. Half of the three others is one place."""
+    units = [m.Registration("x", "X", ranked=False, because="Merged", active=m.Dates(last=date(2026, 6, 30)))]
+    units += [m.Registration(unit, unit) for unit in ("north", "south")]
+    units.append(m.Registration("z", "Z", merged_from=["x"]))
+    reports = rows(x=[99, 99], north=[95] * 4, south=[94] * 4, z=[91] * 4)
+    prize = m.AwardRule("prize", "Prize", [m.Measured("points", ">= 95")], m.Quota("points", at_most=9))
+    policy = m.Awards(compare="rounded", classes=ladder(HALF), awards=[prize])
+    return cr.load(covenant(), registrations=units, reports=reports, awards=policy)
+
+
+def test_a_former_unit_takes_no_place_although_its_merger_names_no_period():
+    bloc = merged_without_a_period()
+
+    assert classes(bloc) == {"north": "top", "south": "good", "z": "good"}
+    assert [given.unit for given in cr.conclude(cr.score(bloc)).awards] == ["north"]
+
+
+@pytest.mark.parametrize("source", [merged, merged_without_a_period])
+@pytest.mark.parametrize("vetoes", [True, False])
+def test_a_former_unit_makes_no_quota_of_the_province_larger(source, vetoes):
+    table = cr.covenant_of("Province", [m.Criterion("mark", "Mark", 100, graded=1)])
+    links = m.Links(sources={"bloc": m.Source(vetoes=vetoes)}, units=["bloc"], figures=TOTALS)
+    policy = m.Awards(compare="rounded", classes=ladder(HALF))
+    province = cr.load(table, links=links, sources={"bloc": source()}, awards=policy)
+
+    assert classes(province) == {"north": "top", "south": "good", "z": "good"}
+    assert cr.verify(cr.record(province)).corrections == ()
+
+
 def test_the_covenant_to_sign_states_both_rules():
     def signed(bloc):
         return word_text(cr.papers(cr.score(bloc), language="en", warnings=[])["giao-uoc.docx"])
