@@ -400,7 +400,7 @@ def test_a_title_gives_the_period_unless_it_is_of_another_year(load):
         load(titled(2025), **terms)
 
 
-def test_a_workbook_of_scoring_tables_may_be_called_after_its_last_quarter(load, tmp_path):
+def test_a_workbook_of_scoring_tables_may_be_called_after_its_last_quarter(tmp_path):
     book = openpyxl.Workbook()
     book.remove(book.active)
     for number in (1, 2):
@@ -409,8 +409,9 @@ def test_a_workbook_of_scoring_tables_may_be_called_after_its_last_quarter(load,
             worksheet.append(row)
     book.save(tmp_path / "Quý 2.xlsx")
     periods = [{"id": f"q{number}", "title": f"Quý {number}", "weight": 1} for number in (1, 2)]
+    definition = confirmed(import_table(as_csv(BLANK)).definition()) | {"periods": periods}
 
-    assert totals(load({}, periods=periods)) == {"A": 39.5}
+    assert totals(cr.load(definition, reports=tmp_path)) == {"A": 39.5}
 
 
 @pytest.mark.slow
