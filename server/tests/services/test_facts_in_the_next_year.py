@@ -141,3 +141,99 @@ def test_a_warning_of_a_bloc_is_not_put_in_the_names_of_the_province(board):
     assert "Toàn tỉnh" not in warning.partition("Nguồn “Khối 1 năm 2027”")[2].partition("\n")[0]
     assert "Kết quả lấy từ nơi khác" in publication
     assert "trên phiếu của đơn vị" not in publication
+
+
+def totals_by_id(province):
+    return {result.unit: (result.title.vi, result.total) for result in results.standings(Snapshot.of(province.round))}
+
+
+def two_blocs_and_province(board):
+    blocs = {
+        "khoi-1": score_bloc(board, "Khối 1", 100, {"Sở A": 80, "Văn phòng": 75}),
+        "khoi-2": score_bloc(board, "Khối 2", 100, {"Sở B": 70, "Văn phòng": 60}),
+    }
+    province = board.open_year("Toàn tỉnh", starter="toan-tinh")
+    board.change("setup/links/blocs", dict.fromkeys((f"bloc:{name}" for name in blocs), "on"))
+    return blocs, province
+
+
+def score(board, points):
+    for unit, total in points.items():
+        board.fill(unit, {"points:1": str(total), "points:2": "0"}, "theo sổ")
+
+
+@pytest.mark.parametrize("page", ["setup/links", "setup/links/blocs"])
+def test_a_unit_keeps_its_id_when_its_blocs_publish_again(board, page):
+    """The first bloc gets a Sở B of its own, and the second loses its office. The id carries the province's facts."""
+    blocs, province = two_blocs_and_province(board)
+    board.at(blocs["khoi-1"].round).change("setup/units", {"names": "Sở B"})
+    score(board, {"so-b": 40})
+    chosen = {"source:khoi-1": publish(board, blocs["khoi-1"])}
+    board.at(blocs["khoi-2"].round).change("setup/units/van-phong", {"remove": "on"}, {"units:van-phong": "~"})
+    chosen["source:khoi-2"] = publish(board, blocs["khoi-2"])
+
+    board.at(province.round).change(page, chosen if page == "setup/links" else {})
+
+    assert totals_by_id(province) == {
+        "so-a": ("Sở A", 80),
+        "van-phong": ("Văn phòng", 75),
+        "so-b": ("Sở B", 70),
+        "so-b-khoi-1": ("Sở B (Khối 1 năm 2026)", 40),
+    }
+
+
+@pytest.mark.parametrize("is_ticked_early", [False, True])
+@pytest.mark.parametrize("has_moved", [False, True])
+def test_a_namesake_does_not_inherit_last_years_id(board, is_ticked_early, has_moved):
+    """The first bloc gets a Sở B. It is last year's only if that one has left the second bloc."""
+    blocs, province = two_blocs_and_province(board)
+    successor = copy(board, province)
+    first, second = copy(board, blocs["khoi-1"]), copy(board, blocs["khoi-2"])
+    if has_moved:
+        board.change("setup/units/so-b", {"remove": "on"})
+    score(board, {"van-phong": 20} if has_moved else {"van-phong": 20, "so-b": 10})
+    board.at(first.round).change("setup/units", {"names": "Sở B"})
+    score(board, {"so-a": 50, "van-phong": 45, "so-b": 40})
+    publish(board, first)
+    if is_ticked_early:
+        board.at(successor.round).change("setup/links/blocs", {"bloc:khoi-1": "on"})
+    publish(board.at(second.round), second)
+
+    board.at(successor.round).change("setup/links/blocs", {"bloc:khoi-1": "on", "bloc:khoi-2": "on"})
+
+    namesakes = {"so-b": ("Sở B", 10), "so-b-khoi-1": ("Sở B (Khối 1 năm 2027)", 40)}
+    assert totals_by_id(successor) == {
+        "so-a": ("Sở A", 50),
+        "van-phong": ("Văn phòng", 45),
+        "van-phong-khoi-2": ("Văn phòng (Khối 2 năm 2027)", 20),
+        **({"so-b": ("Sở B", 40)} if has_moved else namesakes),
+    }
+
+
+@pytest.mark.parametrize("page", ["setup/links", "setup/links/blocs"])
+def test_a_province_shows_a_name_that_its_bloc_has_corrected(board, page):
+    blocs, province = two_blocs_and_province(board)
+    successor = copy(board, province)
+    copies = [copy(board, bloc) for bloc in blocs.values()]
+    for bloc, unit in zip(copies, ("so-a", "so-b"), strict=True):
+        score(board.at(bloc.round), {unit: 50, "van-phong": 40})
+        publish(board, bloc)
+    board.at(successor.round).change("setup/links/blocs", {"bloc:khoi-1": "on", "bloc:khoi-2": "on"})
+    board.at(copies[1].round).change("setup/units/so-b", {"name": "Sở B và D"}, {"units:so-b": "so-b"})
+    chosen = {"source:khoi-2": publish(board, copies[1])}
+
+    board.at(successor.round).change(page, chosen if page == "setup/links" else {})
+
+    assert totals_by_id(successor)["so-b"] == ("Sở B và D", 50)
+
+
+def test_a_unit_that_leaves_its_bloc_takes_its_facts_out_of_the_province(board):
+    blocs, province = two_blocs_and_province(board)
+    for unit in ("so-a", "so-b"):
+        board.submit("facts?section=groups", {"groups-new_group": "Miền núi", "groups-unit": unit})
+    board.at(blocs["khoi-1"].round).change("setup/units/so-a", {"remove": "on"}, {"units:so-a": "~"})
+    chosen = {"source:khoi-1": publish(board, blocs["khoi-1"])}
+
+    board.at(province.round).change("setup/links", chosen)
+
+    assert list(groups_with_members(province).values()) == [["so-b"]]

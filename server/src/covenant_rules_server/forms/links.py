@@ -14,6 +14,7 @@ from django import forms
 from django.utils.translation import gettext_lazy as _
 
 from covenant_rules_server.forms.drafts import DraftForm
+from covenant_rules_server.forms.member_units import MemberUnits
 from covenant_rules_server.models import Publication, Year
 from covenant_rules_server.services.editions import Draft
 from covenant_rules_server.state.preconditions import unconfirmed_sources
@@ -101,6 +102,9 @@ class LinksForm(LinkingForm):
                 self.links[section] = [source for source in as_list(self.links[section]) if source != name]
             else:  # a figure or a group is no longer taken
                 del self.links[section][name]
+        if any(f"source:{name}" in self.changed_data for name in as_list(self.links.get("units"))):
+            units = MemberUnits(self.year, self.draft.rules, self.links, self.records)
+            return self.with_links(**units.parts(self.draft.rules.definition("awards"), joining={}))
         return self.with_links() if self.has_changed() else self.draft
 
     def _uses(self) -> Iterator[tuple[str, str]]:
