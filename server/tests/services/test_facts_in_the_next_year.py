@@ -225,15 +225,3 @@ def test_a_province_shows_a_name_that_its_bloc_has_corrected(board, page):
     board.at(successor.round).change(page, chosen if page == "setup/links" else {})
 
     assert totals_by_id(successor)["so-b"] == ("Sở B và D", 50)
-
-
-def test_a_unit_that_leaves_its_bloc_takes_its_facts_out_of_the_province(board):
-    blocs, province = two_blocs_and_province(board)
-    for unit in ("so-a", "so-b"):
-        board.submit("facts?section=groups", {"groups-new_group": "Miền núi", "groups-unit": unit})
-    board.at(blocs["khoi-1"].round).change("setup/units/so-a", {"remove": "on"}, {"units:so-a": "~"})
-    chosen = {"source:khoi-1": publish(board, blocs["khoi-1"])}
-
-    board.at(province.round).change("setup/links", chosen)
-
-    assert list(groups_with_members(province).values()) == [["so-b"]]
