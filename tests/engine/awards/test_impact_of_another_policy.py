@@ -33,6 +33,15 @@ def test_a_higher_limit_costs_a_class_and_an_award() -> None:
     assert ([t.en for t in found[1].gained], [t.en for t in found[1].lost]) == ([], ["Flag"])
 
 
+def test_an_award_that_waits_for_a_figure_is_not_lost() -> None:
+    """With 32 points and up to 60 awaited, `a` may still reach 90; with 80, `b` cannot."""
+    years = ({"a": 92, "b": 96}, {"a": (None, 32), "b": 80})
+    old, new = (score(with_policy(bloc(units), DECREE + FLAG)) for units in years)
+    changes = award_changes(Impact(old, new, ()))
+
+    assert {unit: [title.en for title in change.lost] for unit, change in changes.items()} == {"a": [], "b": ["Flag"]}
+
+
 def test_without_two_policies_nothing_is_compared() -> None:
     """An edition without a policy has given nothing, so nothing is lost to it."""
     old = score(with_policy(bloc({"a": 92}), DECREE + FLAG))
