@@ -413,3 +413,34 @@ def test_an_unfinished_proposal_is_kept_as_it_was_edited(tmp_path):
     workbook.refresh()
 
     assert "càng cao càng tốt" in workbook.shown("1")["correction"]
+
+
+@pytest.mark.parametrize(
+    "rule",
+    [
+        "Hỏi “Trồng rừng (ha)”, càng cao càng tốt, cộng lại: đạt chỉ tiêu thì đủ điểm, không đạt thì tính theo tỷ lệ.",
+        "Mỗi vụ cháy trừ 5 điểm",
+    ],
+)
+def test_a_rule_typed_on_criteria_ends_the_proposal(tmp_path, rule):
+    by_plan = ["Trồng rừng", "30", "Đạt chỉ tiêu được giao: đủ điểm; không đạt thì tính theo tỷ lệ"]
+    workbook = Workbook.imported(tmp_path, [["Dự họp", "20", "Mỗi lần vắng trừ 2 điểm"], by_plan])
+
+    workbook.criterion("2", rule=rule)
+    workbook.refresh()
+
+    assert not workbook.shown("2")["correction"]
+    assert "càng thấp" not in workbook.shown("2")["state"]
+    assert workbook.load().covenant.unconfirmed == ("1", "2")
+    workbook.confirm("2")
+    assert workbook.load().covenant.unconfirmed == ("1",)
+
+
+def test_another_title_keeps_the_proposal(tmp_path):
+    by_plan = ["Trồng rừng", "30", "Đạt chỉ tiêu được giao: đủ điểm; không đạt thì tính theo tỷ lệ"]
+    workbook = Workbook.imported(tmp_path, [["Dự họp", "20", "Mỗi lần vắng trừ 2 điểm"], by_plan])
+
+    workbook.criterion("2", **{"title.vi": "Trồng rừng mới"})
+    workbook.refresh()
+
+    assert "Trồng rừng" in workbook.shown("2")["correction"]
