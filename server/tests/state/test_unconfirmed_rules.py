@@ -226,3 +226,22 @@ def test_a_row_of_a_new_table_is_corrected_from_the_first_open_period(any_databa
     assert head.get("setup/criteria/1").form("counts_from")[1]["counts_from"] == "t2"
     review = head.submit(head.submit("setup/criteria/1", AS_PENALTY), {"row-0": "on"})
     assert review.form("counts_from")[1]["counts_from"] == "t2"
+
+
+@pytest.mark.parametrize("has_march_figure", [False, True])
+def test_an_open_row_of_a_later_table_holds_up_no_earlier_month(has_march_figure, any_database, database):
+    head, bloc, _ = confirmed_year("Báo cáo;10;Mỗi lần chậm trừ 1 điểm", rhythm="t")
+    january = bloc.year.rounds.get(period="t1")
+    head.at(january).fill("xa-a", {"1-1@t1": "3"}, "theo sổ")
+    review = head.submit("setup/upload", {"covenant": table("Báo cáo;10;Mỗi lần chậm trừ 2 điểm")})
+    head.change(head.submit(review, {"counts_from": "t3"}))
+    if has_march_figure:
+        march = head.at(bloc.year.rounds.get(period="t3"))
+        march.fill("xa-a", {"1-1@t3": "1"}, "theo sổ")
+        assert NOTICE in march.get("").text
+
+    head.at(january).approve("xa-a")
+    assert NOTICE not in head.get("").text
+    head.publish()
+
+    assert cr.verify(bytes(Publication.objects.get().record)).standings["xa-a"].total == 10 - 3
