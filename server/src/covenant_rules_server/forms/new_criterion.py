@@ -24,6 +24,7 @@ class NewCriterionForm(DraftForm):
     title = _("Thêm tiêu chí")
     intro = _("Điểm của tiêu chí mới được ghi trực tiếp. Muốn tính cách khác, hãy lưu rồi bấm vào tên tiêu chí.")
     is_dated = True
+    edits_table = True
 
     name = ValueField(label=_("Tên"), required=True)
     points = ValueField(AMOUNT, label=_("Điểm chuẩn"), required=True)

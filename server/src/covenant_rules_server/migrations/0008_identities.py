@@ -1,4 +1,7 @@
-"""Give each account an identity. A stored account gets its name, under which its revocations already stand."""
+"""Give each account an identity, and each proposal the period from which its table counts.
+
+A stored account gets its name, under which its revocations already stand.
+"""
 
 from typing import Any
 
@@ -16,6 +19,7 @@ class Migration(migrations.Migration):
     dependencies = [("covenant_rules_server", "0007_revocations")]
 
     operations = [
+        migrations.AddField("Proposal", "table_period", models.TextField(blank=True, default="")),
         migrations.AddField(
             "Member", "identity", models.CharField(default=covenant_rules_server.models.new_key, max_length=200)
         ),

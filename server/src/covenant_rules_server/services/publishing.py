@@ -12,7 +12,7 @@ from django.utils.translation import gettext as _
 
 from covenant_rules_server.advice import explain_cause
 from covenant_rules_server.errors import RefusedError
-from covenant_rules_server.models import Audience, Event, Publication, Round, Year
+from covenant_rules_server.models import Audience, Event, Proposal, Publication, Round, Year
 from covenant_rules_server.services.acts import Actor, writing
 from covenant_rules_server.state import results
 from covenant_rules_server.state.answers import FINAL
@@ -46,6 +46,8 @@ def publish(actor: Actor, round_: Round, seen: Version) -> Publication:
         _check_ready(Snapshot.of(round_), snapshot.version)
         if earlier.last() != previous:
             raise RefusedError(_("Kết quả vừa được công bố."))
+        # A waiting table that was to count from this period would now correct it, which nobody has chosen.
+        Proposal.objects.filter(year=round_.year, table_period__in=snapshot.periods).update(table_period="")
         audience = Audience.MEMBERS if round_.year.is_private else round_.year.audience
         return Publication.objects.create(**actor.stamp(), **contents, round=round_, audience=audience)
 
