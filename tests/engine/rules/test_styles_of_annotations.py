@@ -2,6 +2,7 @@
 
 import copy
 import importlib
+import importlib.util
 import inspect
 import linecache
 import pickle
@@ -232,6 +233,19 @@ def test_a_pickle_keeps_a_function_that_the_worker_has(imported, tmp_path):
     assert line.rule.function is module.order
 
 
+def test_a_worker_scores_a_rule_whose_module_it_cannot_import(tmp_path, monkeypatch):
+    file = tmp_path / "office_rules.py"
+    file.write_text(STYLES["plain"], encoding="utf-8")
+    spec = importlib.util.spec_from_file_location(file.stem, file)
+    module = importlib.util.module_from_spec(spec)
+    with monkeypatch.context() as host:
+        host.setitem(sys.modules, file.stem, module)
+        spec.loader.exec_module(module)
+        sent = pickle.dumps(cr.load(covenant_with(module.order), reports=ROWS))
+
+    assert [result.total for result in cr.score(pickle.loads(sent))] == [10, 5, 0]
+
+
 # A source that runs again, among the names of its last run.
 
 
@@ -281,6 +295,20 @@ def test_a_name_from_above_stays_although_it_is_defined_again_below(before, impo
     source = single("Level", before=before, after=f"levels = RISING[::-1]\nLevel = {LEVEL}")
 
     assert imported(tmp_path, source, types=TYPES).order("cao") == 10
+
+
+def test_a_name_that_a_function_has_set_stays_although_it_is_defined_again_below(imported, tmp_path):
+    before = "def configure():\n    global LATER\n    LATER = RISING\nconfigure()"
+
+    assert imported(tmp_path, single(LATER, before=before, after="LATER = RISING[::-1]")).order("cao") == 10
+
+
+def test_the_variable_of_a_comprehension_does_not_hide_a_name_from_an_earlier_cell(monkeypatch):
+    names = {"__name__": "notebook", "LATER": ("thấp", "vừa", "cao")}
+    run_cell(single(LATER, after="sizes = [len(LATER) for LATER in RISING]"), names, "<first>", monkeypatch)
+    run_cell("LATER = RISING[::-1]", names, "<second>", monkeypatch)
+
+    assert names["order"]("cao") == 10
 
 
 def test_a_name_that_is_never_defined_is_reported_when_the_rule_is_read(imported, tmp_path):

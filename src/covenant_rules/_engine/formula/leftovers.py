@@ -54,10 +54,15 @@ def _bindings_of(source: str) -> list[_Binding]:
 
 
 def _bindings(node: ast.AST) -> Iterator[_Binding]:
-    """Yield each name that *node* defines outside of functions and classes, with the place where it does so."""
+    """Yield each global that *node* defines, with the place where it does so."""
     match node:
         case ast.FunctionDef() | ast.AsyncFunctionDef() | ast.ClassDef():
             yield node.name, node
+            for statement in node.body:
+                if isinstance(statement, ast.Global):  # a call may set these from here on
+                    yield from ((name, statement) for name in statement.names)
+        case ast.comprehension():  # its variables are its own
+            return
         case ast.Import() | ast.ImportFrom():
             for imported in node.names:
                 yield imported.asname or imported.name.partition(".")[0], node

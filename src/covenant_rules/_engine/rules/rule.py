@@ -218,7 +218,7 @@ def _with_function(rule: Rule, function: bytes) -> Rule:
     """Return an unpickled *rule* with its pickled *function*, if this process has that function."""
     try:
         return evolve(rule, function=pickle.loads(function))  # noqa: S301  (a part of the pickle that is being read)
-    except AttributeError:  # a worker runs neither a notebook nor the main block of a script
+    except AttributeError, ImportError:  # a notebook, a main block, or a file loaded by its path
         return rule
 
 
