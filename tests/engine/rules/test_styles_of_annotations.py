@@ -311,6 +311,13 @@ def test_the_variable_of_a_comprehension_does_not_hide_a_name_from_an_earlier_ce
     assert names["order"]("cao") == 10
 
 
+def test_a_variable_from_an_earlier_cell_stays_although_it_is_assigned_again_below(monkeypatch):
+    names = {"__name__": "notebook", "LATER": ("thấp", "vừa", "cao")}
+    run_cell(single(LATER, after="LATER = RISING[::-1]"), names, "<first>", monkeypatch)
+
+    assert names["order"]("cao") == 10
+
+
 def test_a_name_that_is_never_defined_is_reported_when_the_rule_is_read(imported, tmp_path):
     module = imported(tmp_path, single("Nowhere"))
 

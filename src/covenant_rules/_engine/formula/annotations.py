@@ -93,7 +93,7 @@ type _Snapshots = Mapping[FunctionType, _Snapshot]
 def _as_of_now(function: FunctionType, annotate: FunctionType) -> Callable[[], dict[str, Any]]:
     """Return a function that gives the annotations of *function*, whatever is assigned to their names later."""
     module_names = _module_names(function)
-    left_over = left_over_names(module_names)
+    left_over = left_over_names(function, module_names)
     present_names = _without(left_over, module_names) | _local_names(function)
     written = None
     # A name may be defined further down. Any other fault comes again, and is reported, when the rule is read.

@@ -13,21 +13,25 @@ import sys
 from collections.abc import Iterator
 from functools import lru_cache
 from importlib.util import resolve_name
-from types import FrameType
+from types import FrameType, FunctionType
 from typing import Any
 
 type _Binding = tuple[str, ast.stmt | ast.expr]
 
 
-def left_over_names(module_names: dict[str, Any]) -> set[str]:
-    """Return the globals of a running module that have a value, although only a later line gives them one."""
+def left_over_names(rule: FunctionType, module_names: dict[str, Any]) -> set[str]:
+    """Return the globals that have a value when *rule* is declared, although only a later line gives them one."""
     frame = _running_source(module_names)
     if frame is None:
         return set()
+    # A cell that runs for the first time has left nothing behind, so its variables come from earlier cells.
+    is_cell = frame.f_code.co_filename != module_names.get("__file__")
+    is_new_cell = is_cell and module_names.get(rule.__name__, rule) is rule
     above, below = set(), set()
     for name, node in _bindings_of("".join(linecache.getlines(frame.f_code.co_filename))):
         if node.lineno > frame.f_lineno:
-            below.add(name)
+            if not (is_new_cell and isinstance(node, ast.Name)):
+                below.add(name)
         elif name == "*" and isinstance(node, ast.ImportFrom):
             above.update(_names_of_imported_module(node, module_names))
         else:
