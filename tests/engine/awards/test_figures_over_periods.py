@@ -6,7 +6,7 @@ import pytest
 
 import covenant_rules as cr
 from covenant_rules import model as m
-from covenant_rules._load.reports.form_layout import _deciding_figures
+from covenant_rules._load.reports.form_layout import _deciding_figures, lay_out_pages
 
 FROM_JULY = m.Dates(date(2026, 7, 1))
 QUARTERS = m.periods_of(2026, "quarter")
@@ -70,3 +70,24 @@ def test_a_sum_of_earlier_periods_alone_is_zero():
 def test_a_maximum_of_earlier_periods_alone_still_asks_for_the_figure():
     assert class_of(year([None] * 4, "maximum", by_quarter=True), "q1") is None
     assert class_of(year([3, None, None, None], "maximum", by_quarter=True), "q1") == "b"
+
+
+@pytest.mark.parametrize(("over", "value"), [("mean", 2), ("minimum", 1), ("maximum", 3)])
+def test_somebody_who_worked_only_in_earlier_periods_is_tested_by_those(over, value):
+    leaver = m.Registration("lan", "Lan", active=m.Dates(last=date(2026, 6, 30)))
+
+    assert class_of(year([1, 3, None, None], over, f"<= {value}", unit=leaver)) == "a"
+    assert class_of(year([1, 3, None, None], over, f"< {value}", unit=leaver)) == "b"
+
+
+@pytest.mark.parametrize(("last_day", "asked"), [(date(2026, 6, 30), {"late@q1", "late@q2"}), (None, set())])
+def test_only_somebody_who_worked_in_no_later_period_is_asked_for_the_earlier_ones(last_day, asked):
+    later = None if last_day else 0
+    unit = m.Registration("lan", "Lan", active=m.Dates(last=last_day))
+    bloc = year([None, None, later, later], "maximum", unit=unit)
+    on_form = {row.key for page in lay_out_pages(bloc, ["lan"], "en", {}, "final") for row in page.rows}
+
+    assert class_of(bloc) == (None if asked else "a")
+    assert set(cr.score(bloc)["lan"].card.missing) == asked
+    assert set(cr.score(bloc, period="q1")["lan"].card.missing) <= asked
+    assert on_form & {"late@q1", "late@q2"} == asked

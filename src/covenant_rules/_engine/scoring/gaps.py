@@ -20,7 +20,11 @@ from covenant_rules._engine.compiled.switches import Role, id_at_period, split_v
 from covenant_rules._engine.model.terms import Unknown
 from covenant_rules._engine.scoring.compiled import Compiled, compile_covenant
 from covenant_rules._engine.scoring.evidence import UnitEvidence, value_of
-from covenant_rules._engine.scoring.participation import has_row_for, is_of_one_criterion
+from covenant_rules._engine.scoring.participation import (
+    figures_asked_out_of_force,
+    has_row_for,
+    is_of_one_criterion,
+)
 
 
 def live_lines(evidence: UnitEvidence) -> Iterator[tuple[Line, str | None]]:
@@ -139,6 +143,7 @@ def _figures_needed_elsewhere(evidence: UnitEvidence, missing: Sequence[str]) ->
     for name in (*compared, *measures_compared_in_slots(evidence.bloc)):
         if evidence.counts_in_aggregates(name):
             figures += underlying_measures(name, evidence.shared_covenant)
+    figures += figures_asked_out_of_force(evidence.bloc, evidence.participation.counted_periods)
     for figure in (*figures, *tie_and_award_figures(evidence.bloc)):
         measure, _, period = figure.partition("@")
         # Nobody waits for a period that does not count, or for the mark of an absent juror.
