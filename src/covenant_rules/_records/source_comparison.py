@@ -153,7 +153,7 @@ def _differences(
 def _results(extract: Extract) -> object:
     """Return what is compared of an extract: its results without our wording, which a later release may change."""
     values = {key: column.values for key, column in extract.columns.items()}
-    units = (extract.units, extract.idle, set(extract.unranked), set(extract.merged_away))
+    units = (extract.units, extract.idle, set(extract.unranked), extract.merged_away)
     history = {evolve(award, origin="") for award in extract.history}
     barred = {unit: bar.value for unit, bar in extract.barred.items()}
     titles = (extract.title, extract.awards, extract.people)

@@ -176,6 +176,33 @@ def test_a_former_unit_makes_no_quota_of_the_province_larger(source, vetoes):
     assert cr.verify(cr.record(province)).corrections == ()
 
 
+@pytest.mark.parametrize(
+    ("by", "periods", "merged_in"), [("quarter", QUARTERS, "q3"), ("month", MONTHS, "t7"), ("month", MONTHS, "t8")]
+)
+def test_a_later_merger_leaves_the_earlier_quarters_of_the_province_alone(by, periods, merged_in):
+    before = periods.index(merged_in)
+    units = [m.Registration(unit, unit) for unit in ("x", "north", "south")]
+    units.append(m.Registration("z", "Z", merged_from=["x"], merged_in=merged_in))
+    reports = rows(
+        periods, x=[99] * before, north=[95] * 12, south=[94] * 12, z=[None] * before + [91] * (len(periods) - before)
+    )
+    bloc = cr.load(covenant(by), registrations=units, reports=reports)
+    each_quarter = {"work": m.Link(from_="bloc", take="points", period="each")}
+    province = cr.load(
+        covenant(),
+        registrations=[m.Registration("z", "Z", active=m.Dates(date(2026, 7, 1)))],
+        links=m.Links(sources={"bloc": m.Source(mergers=False)}, units=["bloc"], figures=each_quarter),
+        sources={"bloc": bloc},
+        awards=awards(m.PeriodRules(ladder(HALF)), classes=ladder(HALF)),
+    )
+
+    assert classes(province, "q2") == {"x": "top", "north": "good", "south": "good"}
+    assert cr.score(province, period="q2")["x"].rank == 1
+    for later in ("q3", "q4", None):
+        assert classes(province, later) == {"north": "top", "south": "good", "z": "good"}
+    assert cr.verify(cr.record(province, period="q2")).corrections == ()
+
+
 def test_the_covenant_to_sign_states_both_rules():
     def signed(bloc):
         return word_text(cr.papers(cr.score(bloc), language="en", warnings=[])["giao-uoc.docx"])

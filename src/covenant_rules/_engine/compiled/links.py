@@ -66,7 +66,8 @@ class Extract:
         unranked: the units without a rank there, with the reason; a province does not rank them either.
         barred: the units that are or may be barred from awards there, with the reason.
         violations: the kinds of violation on record there, by unit; only of a source whose units take part here.
-        merged_away: the units that ended in a merger there; likewise only of such a source.
+        merged_away: the units that ended in a merger there, each with the earlier terms in which it is ranked;
+            likewise only of such a source.
         history: the awards and classes of that year and those before.
         awards, people: the titles of the awards and people that *history* names.
     """
@@ -86,7 +87,7 @@ class Extract:
     awards: Mapping[str, Text] = field(factory=dict)
     people: Mapping[str, Text] = field(factory=dict)
     violations: Mapping[str, tuple[str, ...]] = field(factory=dict)
-    merged_away: tuple[str, ...] = ()
+    merged_away: Mapping[str, tuple[str, ...]] = field(factory=dict)
 
     @property
     def label(self) -> Text:

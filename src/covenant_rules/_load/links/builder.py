@@ -238,10 +238,22 @@ def _with_units_of_member_blocs(
                 )
             reason = extract.unranked.get(unit)
             member = Registration(
-                unit, extract.units[unit], ranked=reason is None, unranked_because=reason
+                unit,
+                extract.units[unit],
+                ranked=reason is None,
+                unranked_because=reason,
+                ranked_before=_period_of_merger(extract.merged_away.get(unit, ()), bloc),
             )
             registrations.setdefault(unit, member)
     return evolve(bloc, registrations=tuple(registrations.values()))
+
+
+def _period_of_merger(earlier_terms: tuple[str, ...], bloc: Bloc) -> str | None:
+    """Return the first period here after the *earlier_terms*, in which a former unit keeps its ranks and classes."""
+    periods = bloc.covenant.period_ids
+    if periods[0] not in earlier_terms:
+        return None
+    return next((period for period in periods if period not in earlier_terms), None)
 
 
 def check_names(
