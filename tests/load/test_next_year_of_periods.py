@@ -169,6 +169,19 @@ def test_a_change_that_is_planned_for_next_spring_ends_no_other_criterion():
     assert [cr.score(new, period=quarter)["lan"].total for quarter in QUARTERS] == [85, 70, 70, 70]
 
 
+def test_a_bonus_that_begins_with_the_new_year_replaces_no_criterion_with_standard_points():
+    def bonus(name, days):
+        two_each = m.Line(bonus="core.per_case", with_={"each": 2}, at_most=6)
+        return m.Criterion(name, name.title(), 0, lines=[two_each], when_missing="zero", valid=days)
+
+    this_year = m.Dates(last=date(2026, 12, 31))
+    covenant = table(mark("work", valid=this_year), bonus("old", this_year), bonus("new", m.Dates(date(2027, 1, 1))))
+    new = year_after(cr.load(covenant, registrations=[unit("lan")]), rows("lan", work=80, new=1))
+
+    assert cr.score(new)["lan"].total == 82
+    assert new.covenant.nodes["old"].valid.last == date(2026, 12, 31)
+
+
 def leader_of(staff, names):
     mean = m.Link(from_="staff", take="points", period="each", over="mean", rounding="half_up")
     links = m.Links(sources={"staff": m.Source(match={"head": names})}, figures={"work": mean})
