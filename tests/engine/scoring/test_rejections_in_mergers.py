@@ -1,7 +1,7 @@
 """A figure is rejected for a merged unit or a predecessor, or the merger would drop what a predecessor reported."""
 
 import pytest
-from tests.engine.scoring.years import COUNT, covenant, criterion, merging, parts, score, totals
+from tests.engine.scoring.years import COUNT, covenant, criterion, merging, parts, score, totals, with_jury
 
 import covenant_rules as cr
 
@@ -43,6 +43,16 @@ def test_a_predecessors_rejection_is_named_where_only_a_tie_breaker_reads_the_fi
     terms = merging("sum", {"id": "1.1", "title": "Họp", "points": 100, "rule": "core.full"})
     terms["ranking"]["tie_breakers"] = [{"highest": "rate"}]
     assert warnings_of(cr.load(terms, **parts(FIGURES | {"p": {"rate": 50} | REJECTED}, UNITS)), "W510")
+
+
+@pytest.mark.parametrize("when_missing", ["pending", "zero"])
+@pytest.mark.parametrize(("juror", "absence"), [("a", {}), ("c", {"not_applicable:m1": "yes"})], ids=["own", "absent"])
+def test_a_merged_unit_lacks_no_mark_that_would_not_count(juror, absence, when_missing):
+    terms = with_jury("mean", "b", juror, when_missing=when_missing)
+    units = {"a": {"merged_from": ["p"]}, "b": {}, "c": {}}
+    bloc = cr.load(terms, **parts({"p": {"m0": 40, "m1": 50}, "a": {"m0": 80} | absence}, units))
+    assert cr.score(bloc)["a"].total == 80
+    assert warnings_of(bloc, "W505") == []
 
 
 LINES = [

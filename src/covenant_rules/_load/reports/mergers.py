@@ -116,6 +116,9 @@ def check_predecessors(bloc: Bloc, locate: Locate) -> Iterator[Diagnostic]:
                         refused_keys.add(key)
                         yield of_report(refusal, unit, report.stage)
                     continue
+                measure, _, period = key.partition("@")
+                if successor.is_excused_juror(measure, period or None):
+                    continue  # this mark would not count for the successor, so it lacks nothing
                 warning = _why_not_taken_over(key, successor_values, bloc.covenant)
                 if warning is None or key in warned:
                     continue
