@@ -3,6 +3,7 @@
 import pytest
 
 from covenant_rules_server.models import Figure, Opinion
+from covenant_rules_server.state.amendments import amended_keys
 from covenant_rules_server.state.progress import progress_of
 from covenant_rules_server.state.snapshots import Snapshot
 
@@ -115,6 +116,18 @@ def test_a_persons_word_account_has_the_cut_and_is_not_given_once_it_is_replaced
     assert "Đã có bản mới hơn" in replaced.text
     assert "Tải bản Word" not in replaced.text
     assert "Thẩm định đã sửa" not in text_of(person.get(f"{second.url}/units/an/paper").content)
+
+
+def test_the_year_lists_just_the_changes_that_its_months_list():
+    office = Office(["an"])
+    person = account("an", (office.year, "unit", "an")).at(office.round("t1"))
+    person.fill("an", {"2@t1": "65"}, then="hand-in")
+    office.fill("t1", {"an": 90})
+    office.fill("t2", {"an": 80})  # the office types in the whole form
+
+    assert amended_keys(office.snapshot("t1"), "an") == ["1@t1", "2@t1"]
+    assert amended_keys(office.snapshot("t2"), "an") == []
+    assert amended_keys(office.snapshot(), "an") == ["1@t1", "2@t1"]
 
 
 def test_only_an_entry_that_corrects_nobody_needs_no_reason():
