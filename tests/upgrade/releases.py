@@ -39,6 +39,7 @@ RELEASES = {
     "8d142081": 23,
     "2f993309": 24,
     "b244b1da": 25,
+    "1dbea282": 26,
 }
 LAST = list(RELEASES)[-1]
 PACKAGED = ("pyproject.toml", "src", "plugins", "server")
