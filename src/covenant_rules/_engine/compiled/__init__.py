@@ -1,7 +1,8 @@
 """A compiled covenant, whose lines have proved formulas, and the bloc with its registrations and reports.
 
 Start at `covenant.py` (contents, criteria and lines), then `bloc.py` (registrations and reports) and `links.py` (what
-other years gave). `switches.py` names a formula's variables, `targets.py` finds a line's targets, and
+other years gave). `roster.py` indexes the units, and `calendar.py` says who is there and what holds in each period.
+`switches.py` names a formula's variables, `targets.py` finds a line's targets, and
 `setting_units.py` the unit of measure of a setting. `pairing.py` matches the criteria of two editions.
 `titles.py` and `printed_numbers.py` say how ids and numbers are printed. `unscored.py` knows figures for information,
 `posts.py` the standard points where they differ by post, `dated_criteria.py` the table of each period,
