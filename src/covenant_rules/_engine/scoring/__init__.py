@@ -12,6 +12,7 @@ Start at `score.py`, which scores a bloc in these steps:
 `periods.py` names the terms of a year, and `period_names.py` reads their names as people write them.
 `term_blocs.py` makes the bloc that scores one term.
 `attendance.py` says who was there in a term, who was on leave, and who left before the year's end.
+`replayed_conditions.py` serves only the records of 0.27.0.
 `assessment.py` alone says which standard points apply to a unit after exemptions, by the formulas of `standards.py`.
 The package imports `compiled` and the layers below. Only a result that shows itself reaches up to `_explain/`.
 

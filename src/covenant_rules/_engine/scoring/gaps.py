@@ -8,7 +8,7 @@ from __future__ import annotations
 from collections.abc import Iterator, Sequence
 
 from covenant_rules._common.language import Text, word
-from covenant_rules._common.semantics import undone
+from covenant_rules._common.semantics import NAMED_FIGURE, undone
 from covenant_rules._engine.compiled.bloc import (
     BELOW_FLOOR,
     UNFILLED,
@@ -20,11 +20,8 @@ from covenant_rules._engine.compiled.switches import Role, id_at_period, split_v
 from covenant_rules._engine.model.terms import Unknown
 from covenant_rules._engine.scoring.compiled import Compiled, compile_covenant
 from covenant_rules._engine.scoring.evidence import UnitEvidence, value_of
-from covenant_rules._engine.scoring.participation import (
-    figures_asked_out_of_force,
-    has_row_for,
-    is_of_one_criterion,
-)
+from covenant_rules._engine.scoring.participation import has_row_for, is_of_one_criterion
+from covenant_rules._engine.scoring.replayed_conditions import figures_asked_out_of_force
 
 
 def live_lines(evidence: UnitEvidence) -> Iterator[tuple[Line, str | None]]:
@@ -143,7 +140,8 @@ def _figures_needed_elsewhere(evidence: UnitEvidence, missing: Sequence[str]) ->
     for name in (*compared, *measures_compared_in_slots(evidence.bloc)):
         if evidence.counts_in_aggregates(name):
             figures += underlying_measures(name, evidence.shared_covenant)
-    figures += figures_asked_out_of_force(evidence.bloc, evidence.participation.counted_periods)
+    if undone(NAMED_FIGURE):
+        figures += figures_asked_out_of_force(evidence.bloc, evidence.participation.counted_periods)
     for figure in (*figures, *tie_and_award_figures(evidence.bloc)):
         measure, _, period = figure.partition("@")
         # Nobody waits for a period that does not count, or for the mark of an absent juror.

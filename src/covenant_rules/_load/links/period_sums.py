@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from covenant_rules._common.diagnostics import ReportError, SpecError, diagnostic
 from covenant_rules._common.language import word
+from covenant_rules._common.semantics import NAMED_FIGURE, undone
 from covenant_rules._engine.awards.facts import NO
 from covenant_rules._engine.awards.numbers import figures_by_period
 from covenant_rules._engine.compiled.bloc import BUILT_IN_MEASURES
@@ -13,7 +14,7 @@ from covenant_rules._engine.formula.quantity import Measure, Unit
 from covenant_rules._engine.model.links import Link, Links, Over, Take
 from covenant_rules._engine.model.terms import Unknown
 from covenant_rules._engine.scoring.evidence import UnitEvidence, evidence_of
-from covenant_rules._engine.scoring.participation import is_out_of_force, is_read_in
+from covenant_rules._engine.scoring.participation import is_read_in, periods_unread
 from covenant_rules._engine.scoring.period_names import term_written
 from covenant_rules._engine.scoring.periods import Term
 from covenant_rules._engine.scoring.standing import Standings
@@ -78,8 +79,8 @@ def _addend(
     measure: str, period: str | None, figure: Interval, evidence: UnitEvidence, *, is_combined: bool
 ) -> Interval | None:
     """Return what the *figure* of one period adds to a sum; None if it is lacking for good."""
-    if is_out_of_force(measure, period, evidence.shared_covenant):
-        return NO
+    if undone(NAMED_FIGURE) and period in periods_unread(evidence.shared_covenant, measure):
+        return NO  # today such a link is refused
     lines = evidence.participation.lines_using(measure, period) or []
     if not lines and is_read_in(period, measure, evidence.shared_covenant):
         return NO  # the unit is exempt, whatever it reported

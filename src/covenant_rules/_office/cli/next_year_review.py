@@ -15,16 +15,18 @@ from typing import Any
 from covenant_rules._common.language import Language, say
 from covenant_rules._compiler.structuring import fields_by_key
 from covenant_rules._engine.compiled.bloc import Bloc, Filling
+from covenant_rules._engine.compiled.covenant import Covenant
 from covenant_rules._engine.compiled.targets import targets_of
 from covenant_rules._engine.model.covenant import Registration
 from covenant_rules._engine.model.lifetimes import Lifetime, lifetime_of
-from covenant_rules._engine.model.links import Source
+from covenant_rules._engine.model.links import Link, Source
 from covenant_rules._engine.model.policy import Facts
 from covenant_rules._engine.model.terms import REGISTERED
 from covenant_rules._engine.rules.indicators import TARGET
 from covenant_rules._engine.rules.ready import placeholders
 from covenant_rules._load.definition import definition
 from covenant_rules._load.links.movements import ended_movements
+from covenant_rules._load.links.period_sums import summed_term
 from covenant_rules._load.links.structuring import LAST_YEAR, YEAR
 from covenant_rules._load.links.succession import abbreviated_list
 from covenant_rules._load.next_values import dated_edition, lists_at_the_end
@@ -87,6 +89,7 @@ def _kept(bloc: Bloc, new: Parts) -> dict[str, list[str]]:
         if _keeps_target(new_units.get(registration.unit, {}), registration.slots)
     ]
     topics["dated_lists"] = _dated_lists(bloc)
+    topics["partial_sums"] = _partial_sums(bloc, new)
     # Each ballot keeps its number of members.
     topics["members"] = [ballot["id"] for ballot in (new["awards"] or {}).get("ballots", ())]
     topics["dated_titles"] = list(dict.fromkeys(_dated_titles(new, bloc)))
@@ -103,6 +106,26 @@ def _dated_lists(bloc: Bloc) -> list[str]:
     return [
         key for table, kept in zip(tables, carried, strict=True) for key in table if key not in kept
     ]
+
+
+def _partial_sums(bloc: Bloc, new: Parts) -> list[str]:
+    """Return the *new* year's links that add a figure up over only some periods, such as `late (q1..q2)`.
+
+    Such a link was narrowed because its source changed its table, which next year's source need not do.
+    """
+    old_links = bloc.links.shape.figures if bloc.links.shape else {}
+    names = []
+    for name in (new["links"] or {}).get("figures", {}).keys() & old_links.keys():
+        link = old_links[name]
+        sources = [bloc.sources[source].covenant for source in link.from_ if source in bloc.sources]
+        if any(_sums_part_of_year(link, covenant) for covenant in sources):
+            names.append(f"{name} ({link.period})")
+    return sorted(names)
+
+
+def _sums_part_of_year(link: Link, source: Covenant) -> bool:
+    term = summed_term(link, source)
+    return term is not None and len(term.periods) < len(source.periods)
 
 
 def _units(parts: Parts) -> list[Parts]:
