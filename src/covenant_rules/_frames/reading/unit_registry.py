@@ -21,6 +21,7 @@ from covenant_rules._engine.compiled.bloc import (
     Bloc,
     Registration,
     all_targets,
+    days_away,
     fill,
     registration_facts,
     shared_covenant,
@@ -221,6 +222,7 @@ def _peers(
         key = (
             variant_of[number],
             member.active,  # the dates between which the unit exists
+            days_away(member),
             covenant.registration_due and member.signed,  # it may have registered late
             bool(member.merged_from),
             member.merged_in,

@@ -1,0 +1,59 @@
+"""The days and the leave of a source's units, which stay theirs in a year that takes those units."""
+
+from __future__ import annotations
+
+from itertools import groupby
+
+from attrs import evolve
+
+from covenant_rules._engine.compiled.bloc import Registration, days_away
+from covenant_rules._engine.compiled.calendar import days_of, days_of_year
+from covenant_rules._engine.compiled.covenant import Covenant
+from covenant_rules._engine.compiled.links import Attendance
+from covenant_rules._engine.model.terms import ALWAYS, Dates
+from covenant_rules._engine.scoring.evidence import evidence_of
+from covenant_rules._engine.scoring.participation import Participation
+from covenant_rules._engine.scoring.standing import Standings
+
+WHOLE_YEAR = Attendance(ALWAYS, away=(), ranked_in_periods=False)
+
+
+def attendance_by_unit(standings: Standings) -> dict[str, Attendance]:
+    """Return the attendance of each unit that came, left, was on leave, or is ranked only in its periods."""
+    evidence = evidence_of(standings.bloc, standings.stage)
+    by_unit = {}
+    for unit in standings.bloc.registrations:
+        participation = evidence.of(unit.unit).participation
+        # The source may itself have the unit from a further one, as a province has.
+        away = dict.fromkeys((*_times_missed(participation), *days_away(unit)))
+        attendance = Attendance(participation.active, tuple(away), unit.ranked_in_periods)
+        if attendance != WHOLE_YEAR:
+            by_unit[unit.unit] = attendance
+    return by_unit
+
+
+def _times_missed(participation: Participation) -> list[Dates]:
+    """Return the days of each run of periods that a unit did not work, such as April to June for three months."""
+    dated = [period for period in participation.covenant.periods if period.valid != ALWAYS]
+    times = []
+    for is_worked, periods in groupby(dated, key=lambda each: each.id in participation.worked):
+        if not is_worked:
+            run = list(periods)
+            days = Dates(run[0].valid.first, run[-1].valid.last)
+            times.append(days_of(days, participation.covenant))
+    return times
+
+
+def with_attendance(
+    member: Registration, attendance: Attendance | None, covenant: Covenant
+) -> Registration:
+    """Return a unit that is taken from a source with the *attendance* that it has there."""
+    # The days of a unit that left in an earlier year say nothing about this one.
+    if attendance is None or not attendance.active.meets(days_of_year(covenant)):
+        return member
+    return evolve(
+        member,
+        active=attendance.active,
+        ranked_in_periods=attendance.ranked_in_periods,
+        _away=attendance.away,
+    )
