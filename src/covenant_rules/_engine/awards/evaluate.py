@@ -333,5 +333,10 @@ def candidate_condition(policy: Policy, rule: ClassRule | AwardRule) -> Conditio
             conditions = (AnyOf((DECIDED, AllOf(conditions))),)
         return AllOf((entry_condition(policy, rule), *conditions))
     proposed = (Marked("proposed", (rule.id,)),) if rule.to_people else ()
-    barred = Marked("barred", (ALL, rule.id))  # from all awards or this one, as by a withdrawal
-    return AllOf((*proposed, Not(barred), Not(VETOED), *rule.when))
+    return AllOf((*proposed, *award_conditions(rule)))
+
+
+def award_conditions(award: AwardRule) -> tuple[Condition, ...]:
+    """Return all that an award asks of a candidate, apart from its quota and from being proposed."""
+    barred = Marked("barred", (ALL, award.id))  # from all awards or this one, as by a withdrawal
+    return (Not(barred), Not(VETOED), *award.when)
