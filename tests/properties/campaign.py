@@ -13,14 +13,14 @@ import sys
 from collections import Counter
 from pathlib import Path
 
-from tests.properties import change_laws, equal_years, period_laws
+from tests.properties import calendar_laws, change_laws, equal_years, period_laws
 from tests.properties.invariants import INVARIANTS, Run, options_for
 from tests.properties.link_invariants import LINK_INVARIANTS
 from tests.support.years import year_of
 
 from covenant_rules._testing.years.strategy import seeded_tape
 
-LAWS = (*equal_years.LAWS, *period_laws.LAWS, *change_laws.LAWS)
+LAWS = (*equal_years.LAWS, *period_laws.LAWS, *change_laws.LAWS, *calendar_laws.LAWS)
 CHECKS = {check.__name__: check for check in (*INVARIANTS, *LINK_INVARIANTS, *LAWS)}
 PROGRESS_EVERY = 250
 SHOWN_OF_A_KIND = 3

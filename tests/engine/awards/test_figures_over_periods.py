@@ -1,93 +1,163 @@
-"""Conditions on a figure over the periods, where the penalty that asks for it begins in July."""
+"""Conditions and tie-breakers on a figure over the periods, where the criterion that reads it has dates."""
 
 from datetime import date
 
 import pytest
+from tests.support.staff_years import (
+    FROM_JULY,
+    UNTIL_JUNE,
+    awards_of,
+    classes,
+    covenant,
+    error_codes,
+    ladder,
+    leave,
+    mark,
+    over,
+    people,
+    per_case,
+    person,
+    ranks,
+    rows,
+)
 
 import covenant_rules as cr
 from covenant_rules import model as m
-from covenant_rules._load.reports.form_layout import _deciding_figures, lay_out_pages
 
-FROM_JULY = m.Dates(date(2026, 7, 1))
-QUARTERS = m.periods_of(2026, "quarter")
-LAN = m.Registration("lan", "Lan")
-
-
-def year(late, over="sum", limit="<= 2", *, dated="criterion", unit=LAN, by_quarter=False):
-    """Return a year in which class A asks for the *limit*; *dated* is the part that begins in July, if any."""
-    line_dates = {"valid": FROM_JULY} if dated == "line" else {}
-    line = m.Line(penalty="core.per_case", with_={"each": 1}, at_most=9, **line_dates)
-    criteria = [m.Criterion("work", "Work", 100, rule="core.full")]
-    if dated:
-        criteria.append(m.Criterion("late", "Late", 0, lines=[line], valid=m.Dates() if line_dates else FROM_JULY))
-    measures = {"late": m.Measure("Late", "count", low=0, high=99)}
-    covenant = cr.covenant_of("Staff", criteria, periods=QUARTERS, measures=measures)
-    condition = m.Measured("measure", limit, "late", over=over)
-    ladder = [m.ClassRule("a", "A", ">= 80", when=[condition], otherwise="next"), m.ClassRule("b", "B", "< 80")]
-    policy = m.Awards(compare="rounded", classes=ladder, periods=[m.PeriodRules(ladder)] if by_quarter else [])
-    rows = [{"unit": "lan", "period": period.id, "late": count} for period, count in zip(QUARTERS, late, strict=True)]
-    return cr.load(covenant, registrations=[unit], reports=rows, awards=policy)
+ALL_YEAR = {"late@q1", "late@q2", "late@q3", "late@q4"}
+PENALTIES = {
+    "criterion": [per_case("late", valid=FROM_JULY)],
+    "line": [per_case("late", line_valid=FROM_JULY)],
+    "none": [],
+}
 
 
-def class_of(bloc, period=None):
-    return cr.conclude(cr.score(bloc, period=period)).classes.get("lan")
+def year(late, way="sum", limit="<= 2", *, dated="criterion", more=(), marks=(99,) * 4, **keys):
+    """Return a year in which class A asks for the *limit*, in the year and in each quarter."""
+    condition = over(way, "late", limit)
+    awards = awards_of(condition, periods=[m.PeriodRules(ladder(condition))])
+    reports = [*rows("work", lan=marks), *rows("late", lan=late), *more]
+    table = covenant([mark(), *PENALTIES[dated]], "late")
+    return cr.load(table, registrations=[person("lan", **keys)], reports=reports, awards=awards)
 
 
-@pytest.mark.parametrize("dated", ["criterion", "line"])
-@pytest.mark.parametrize("before", [None, 0, 9])
-@pytest.mark.parametrize(("over", "value"), [("sum", 1 + 3), ("mean", 2), ("minimum", 1), ("maximum", 3)])
-def test_only_the_periods_that_ask_for_the_figure_count(over, value, before, dated):
-    late = [before, before, 1, 3]
-
-    assert class_of(year(late, over, f"<= {value}", dated=dated)) == "a"
-    assert class_of(year(late, over, f"< {value}", dated=dated)) == "b"
+def keys_on_form(bloc, unit):
+    return {row.key for page in cr.questions(bloc, unit) for row in page.rows}
 
 
-def test_a_period_that_asks_for_the_figure_is_awaited():
-    assert class_of(year([0, 0, 1, None])) is None
+@pytest.mark.parametrize("dated", PENALTIES)
+@pytest.mark.parametrize(("way", "value"), [("sum", 1 + 7 + 2 + 2), ("mean", 3), ("minimum", 1), ("maximum", 7)])
+def test_every_period_counts_whatever_the_dates(way, value, dated):
+    assert classes(year([1, 7, 2, 2], way, f"<= {value}", dated=dated)) == {"lan": "a"}
+    assert classes(year([1, 7, 2, 2], way, f"< {value}", dated=dated)) == {"lan": "b"}
 
 
-def test_a_figure_that_only_a_condition_uses_is_asked_in_every_period():
-    assert class_of(year([None, 0, 1, 0], dated=None)) is None
-    assert class_of(year([2, 0, 1, 0], dated=None)) == "b"
-    assert _deciding_figures(year([0] * 4, dated=None)) == ["late@q1", "late@q2", "late@q3", "late@q4"]
+@pytest.mark.parametrize("dated", PENALTIES)
+def test_the_periods_before_the_penalty_are_awaited_and_asked(dated):
+    bloc = year([None, None, 1, 0], dated=dated)
+
+    assert classes(bloc) == {}
+    assert set(cr.score(bloc)["lan"].card.missing) == {"late@q1", "late@q2"}
+    assert keys_on_form(bloc, "lan") >= ALL_YEAR
 
 
-def test_nobody_is_asked_for_the_earlier_periods():
-    bloc = year([None, None, 1, 0])
-
-    assert _deciding_figures(bloc) == ["late@q3", "late@q4"]
-    assert not cr.score(bloc)["lan"].card.missing
+def test_a_penalty_from_july_does_not_raise_the_first_quarter():
+    assert classes(year([4, 3, 0, 0]), "q1") == {"lan": "b"}
 
 
-def test_a_sum_of_earlier_periods_alone_is_zero():
-    leaver = m.Registration("lan", "Lan", active=m.Dates(last=date(2026, 6, 30)))
-
-    assert class_of(year([None] * 4, unit=leaver)) == "a"
-    assert class_of(year([None] * 4, by_quarter=True), "q1") == "a"
+def test_a_leaver_is_tested_by_the_periods_worked():
+    assert classes(year([1, 1], marks=[99] * 2, active=UNTIL_JUNE)) == {"lan": "a"}
+    assert classes(year([1, 2], marks=[99] * 2, active=UNTIL_JUNE)) == {"lan": "b"}
 
 
-def test_a_maximum_of_earlier_periods_alone_still_asks_for_the_figure():
-    assert class_of(year([None] * 4, "maximum", by_quarter=True), "q1") is None
-    assert class_of(year([3, None, None, None], "maximum", by_quarter=True), "q1") == "b"
+def test_after_leave_the_form_has_every_figure_that_is_awaited():
+    bloc = year([], "maximum", marks=[95, 95], more=leave("lan", "q3", "q4"))
+
+    assert set(cr.score(bloc)["lan"].card.missing) == {"late@q1", "late@q2"}
+    assert keys_on_form(bloc, "lan") >= {"late@q1", "late@q2"}
 
 
-@pytest.mark.parametrize(("over", "value"), [("mean", 2), ("minimum", 1), ("maximum", 3)])
-def test_somebody_who_worked_only_in_earlier_periods_is_tested_by_those(over, value):
-    leaver = m.Registration("lan", "Lan", active=m.Dates(last=date(2026, 6, 30)))
+def replaced_penalty(late, overdue, *when):
+    criteria = [mark(), per_case("late", valid=UNTIL_JUNE), per_case("overdue", valid=FROM_JULY)]
+    reports = rows("work", lan=[99] * 4) + rows("late", lan=late) + rows("overdue", lan=overdue)
+    table = covenant(criteria, "late", "overdue")
+    return cr.load(table, registrations=people("lan"), reports=reports, awards=awards_of(*when))
 
-    assert class_of(year([1, 3, None, None], over, f"<= {value}", unit=leaver)) == "a"
-    assert class_of(year([1, 3, None, None], over, f"< {value}", unit=leaver)) == "b"
+
+def test_a_condition_does_not_end_with_its_penalty():
+    no_late_report = over("sum", "late", "0")
+
+    assert classes(replaced_penalty([0, 0], [None, None, 5, 5], no_late_report)) == {}
+    assert classes(replaced_penalty([0, 0, 5, 5], [None, None, 5, 5], no_late_report)) == {"lan": "b"}
 
 
-@pytest.mark.parametrize(("last_day", "asked"), [(date(2026, 6, 30), {"late@q1", "late@q2"}), (None, set())])
-def test_only_somebody_who_worked_in_no_later_period_is_asked_for_the_earlier_ones(last_day, asked):
-    later = None if last_day else 0
-    unit = m.Registration("lan", "Lan", active=m.Dates(last=last_day))
-    bloc = year([None, None, later, later], "maximum", unit=unit)
-    on_form = {row.key for page in lay_out_pages(bloc, ["lan"], "en", {}, "final") for row in page.rows}
+def test_next_year_asks_for_an_ended_figure_that_a_condition_still_names():
+    parts = cr.next_year(replaced_penalty([], [], over("sum", "late", "0")))
+    del parts["links"]
+    following = cr.load(parts.pop("covenant"), **parts)
 
-    assert class_of(bloc) == (None if asked else "a")
-    assert set(cr.score(bloc)["lan"].card.missing) == asked
-    assert set(cr.score(bloc, period="q1")["lan"].card.missing) <= asked
-    assert on_form & {"late@q1", "late@q2"} == asked
+    assert keys_on_form(following, "lan") >= ALL_YEAR
+
+
+def tied(before_july, tie_breaker):
+    """Return a year in which both have 93, and Bình was late twice since July."""
+    table = covenant([mark(), per_case("late", valid=FROM_JULY)], "late", tie_breakers=[tie_breaker])
+    reports = rows("work", an=[93] * 4, binh=[93, 93, 94, 94])
+    reports += rows("late", an=[before_july, before_july, 0, 0], binh=[0, 0, 1, 1])
+    return cr.load(table, registrations=people("an", "binh"), reports=reports)
+
+
+def test_a_tie_breaker_on_the_figure_counts_all_year():
+    assert ranks(tied(2, {"lowest": "late"})) == {"binh": 1, "an": 2}
+    assert ranks(tied(None, {"lowest": "late"})) == {}
+
+
+def test_a_tie_breaker_on_the_penalty_waits_for_nothing():
+    assert ranks(tied(None, "penalty")) == {"an": 1, "binh": 2}
+
+
+def replaced_mark(*when, tie_breakers=(), **keys):
+    """Work ends in June, and Output takes over."""
+    criteria = [mark("conduct", 30), mark("work", 70, valid=UNTIL_JUNE), mark("output", 70, valid=FROM_JULY)]
+    reports = rows("conduct", lan=[30] * 4) + rows("work", lan=[70, 70]) + rows("output", lan=[None, None, 70, 50])
+    return cr.load(covenant(criteria, tie_breakers=tie_breakers), reports=reports, awards=awards_of(*when, **keys))
+
+
+@pytest.mark.parametrize(
+    "keys",
+    [
+        {"when": [over("minimum", "work", ">= 56")]},
+        {"when": [m.Measured("measure", ">= 56", "work@q3")]},
+        {"tie_breakers": [{"highest": "work"}, {"highest": "output"}]},
+        {"periods": [m.PeriodRules(ladder(m.Measured("measure", ">= 56", "work")))]},
+    ],
+)
+def test_a_test_of_a_mark_outside_its_dates_is_refused_and_the_year_opens(keys):
+    with pytest.raises(cr.CovenantError) as error:
+        replaced_mark(*keys.pop("when", ()), **keys)
+
+    assert error_codes(error) == {"E588"}
+    assert error.value.bloc is not None
+
+
+def test_a_mark_may_be_tested_within_its_dates():
+    first_half = m.PeriodRules(ladder(m.Measured("measure", ">= 56", "work")), of=["q1", "q2"])
+    bloc = replaced_mark(m.Measured("measure", ">= 56", "work@q2"), periods=[first_half])
+
+    assert (classes(bloc, "q1"), classes(bloc)) == ({"lan": "a"}, {"lan": "a"})
+
+
+@pytest.mark.parametrize(("limit", "expected"), [(85, "a"), (86, "b")])
+def test_the_percentages_of_both_marks_may_be_tested(limit, expected):
+    """Output has 120 of 140 points, which is 85.7 %."""
+    when = [m.Measured("percent", f">= {limit}", part) for part in ("work", "output")]
+
+    assert classes(replaced_mark(*when)) == {"lan": expected}
+
+
+def test_a_penalty_of_next_year_may_be_asked_for_information():
+    asked = m.Criterion("asked", "Late reports", 0, indicator=m.Indicator("late", "lower"))
+    table = covenant([mark(), per_case("late", valid=m.Dates(date(2027, 1, 1))), asked], "late")
+    reports = rows("work", lan=[95] * 4) + rows("late", lan=[1, 0, 1, 0])
+
+    assert classes(cr.load(table, reports=reports, awards=awards_of(over("sum", "late", "<= 1")))) == {"lan": "b"}

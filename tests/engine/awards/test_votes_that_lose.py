@@ -99,12 +99,14 @@ def test_votes_for_somebody_whom_the_ballot_cannot_choose_are_refused(rules, ref
     assert "E666" not in refusals(voted(rules, present=5, votes={who: 0}))
 
 
-def merit_winners(count, places=1, proposed=("lan",), **facts):
+def merit_winners(count, places=1, proposed=("lan",), when=(), vetoes=(), **facts):
     quota = ONE | {"at_most": places, "order": "votes", "ballot": "v"}
     facts |= {"people": PEOPLE, "proposed": {"merit": list(proposed)}, "ballots": {"v": count}}
     values = parts({"a": 90}, facts=facts)
-    rules = {"ballots": [BALLOT], "withdrawal": "move_up", "awards": [award("merit", PASSED, to="people", quota=quota)]}
-    values["awards"] |= rules
+    merit = award("merit", PASSED, *when, to="people", quota=quota)
+    values["awards"] |= {"ballots": [BALLOT], "withdrawal": "move_up", "awards": [merit], "vetoes": list(vetoes)}
+    if vetoes:
+        values["awards"]["vetoed"] = "none"
     return sorted(given.unit for given in cr.conclude(cr.score(cr.load(**values))).awards)
 
 
@@ -128,3 +130,18 @@ def test_the_voters_choice_who_is_on_no_list_is_refused(count, places, with_minh
 @pytest.mark.parametrize(("votes", "places"), [({"lan": 3, "minh": 1}, 2), ({"lan": 5, "minh": 3}, 1)])
 def test_votes_for_somebody_on_no_list_pass_if_they_fail_or_are_outvoted(votes, places):
     assert merit_winners({"present": 5, "votes": votes}, places) == ["lan"]
+
+
+@pytest.mark.parametrize(
+    "rules",
+    [
+        {"when": [{"not": {"violation": "any"}}]},
+        {"vetoes": [{"id": "reprimanded", "title": "Reprimanded", "when": [{"violation": "reprimand"}]}]},
+    ],
+)
+def test_somebody_who_passed_but_cannot_win_need_not_be_proposed(rules):
+    count = {"present": 5, "votes": {"lan": 3, "minh": 5}}
+
+    assert merit_winners(count, violations=[{"unit": "minh", "kind": "reprimand"}], **rules) == ["lan"]
+    with pytest.raises(cr.SpecError, match=r"E668.*Minh"):
+        merit_winners(count, violations=[{"unit": "lan", "kind": "reprimand"}], **rules)

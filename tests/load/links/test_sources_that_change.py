@@ -1,0 +1,212 @@
+"""Links to a year in which people come, leave or are on leave, or whose table changes."""
+
+import json
+from datetime import date
+
+import polars as pl
+import pytest
+from tests.support.staff_years import (
+    FROM_JULY,
+    QUARTERS,
+    UNTIL_JUNE,
+    YEAR,
+    awards_of,
+    classes,
+    covenant,
+    error_codes,
+    ladder,
+    leave,
+    linked,
+    mark,
+    people,
+    per_case,
+    person,
+    points_of,
+    ranks,
+    rows,
+)
+
+import covenant_rules as cr
+from covenant_rules import model as m
+from covenant_rules._office.cli.next_year_review import review_lines
+
+MONTHS = m.periods_of(2026)
+ONE_PLACE = awards_of(periods=[m.PeriodRules(ladder(quota=m.Quota("rank", at_most=1)))])
+UNDER_SIX_MONTHS = awards_of(unclassified=[m.Unclassified("short", "Too short", [m.Measured("months", "< 6")])])
+
+
+def bloc_with(chi, marks, more=(), periods=QUARTERS):
+    reports = [*rows("work", periods, an=[95] * len(periods), chi=marks), *more]
+    table = covenant([mark()], periods=periods, year=YEAR)
+    return cr.load(table, registrations=[person("an"), chi], reports=reports)
+
+
+def province_of(bloc, own=None, **terms):
+    table = covenant([mark("share", step=0.01)], **terms)
+    figures = {"share": points_of(period="each")}
+    return linked(table, bloc, figures, takes_units=True, awards=ONE_PLACE, registrations=own)
+
+
+def whole_year_of(source):
+    table = covenant([mark(step=0.01)], periods=(), year=YEAR)
+    return linked(table, source, {"work": points_of()}, takes_units=True, awards=UNDER_SIX_MONTHS)
+
+
+def test_a_leaver_keeps_her_first_quarter_in_the_province():
+    left = person("chi", active=UNTIL_JUNE, ranked=False, because="Left", ranked_in_periods=True)
+    province = province_of(bloc_with(left, [97, 97]))
+
+    assert classes(province, "q1") == {"chi": "a", "an": "b"}
+    assert ranks(province) == {"an": 1}
+
+
+def test_the_province_waits_only_for_those_who_were_there():
+    assert ranks(province_of(bloc_with(person("chi", active=FROM_JULY), [None, None, 97, 97])), "q1") == {"an": 1}
+    assert ranks(province_of(bloc_with(person("chi"), [None, 97, 97, 97])), "q1") == {}
+
+
+def on_leave_in_the_second_quarter():
+    return province_of(bloc_with(person("chi"), [97, None, 97, 97], leave("chi", "q2")), when_missing="zero")
+
+
+def test_a_quarter_of_leave_gives_no_zero_and_the_record_keeps_that():
+    province = on_leave_in_the_second_quarter()
+
+    assert cr.score(province)["chi"].total == 97
+    assert cr.score(province, period="q2")["chi"].card.is_on_leave
+    assert cr.verify(cr.record(province)).standings["chi"].total == 97
+
+
+def test_the_record_does_not_say_why_somebody_was_on_leave():
+    assert "Leave" not in json.dumps(json.loads(cr.record(on_leave_in_the_second_quarter())))
+
+
+def test_a_frame_of_the_province_keeps_the_leave():
+    bloc = bloc_with(person("chi"), [80, None, 80, 80], leave("chi", "q2"))
+    table = covenant([mark("share", step=0.01), mark("own", 10)], when_missing="zero")
+    province = linked(table, bloc, {"share": points_of(period="each")}, takes_units=True)
+    own = {"own@q1": [4, 4], "own@q2": [4, None], "own@q3": [4, 4], "own@q4": [4, 4]}
+    scored = cr.score(province, pl.DataFrame({"unit": ["an", "chi"], **own})).table
+
+    assert dict(scored.select("unit", "total").iter_rows()) == {"an": 95 + 4, "chi": 80 + 4}
+
+
+@pytest.mark.parametrize("months", [("t4", "t5", "t6"), ("t4", "t5")])
+def test_months_of_leave_excuse_a_quarter_only_if_they_fill_it(months):
+    marks = [None if month.id in months else 97 for month in MONTHS]
+    province = province_of(bloc_with(person("chi"), marks, leave("chi", *months), MONTHS), when_missing="zero")
+
+    assert cr.score(province)["chi"].total == 97
+    assert ("chi" in ranks(province, "q2")) == (len(months) < 3)
+
+
+def test_the_provinces_own_registration_comes_first():
+    bloc = bloc_with(person("chi"), [60, 60, 97, 97])
+
+    assert cr.score(province_of(bloc, own=[person("chi", active=FROM_JULY)]))["chi"].total == 97
+
+
+def test_a_former_unit_gets_no_class_in_the_province():
+    units = [*people("an", "x"), person("z", merged_from=["x"], merged_in="q3")]
+    reports = rows("work", an=[95] * 4, x=[97, 97], z=[None, None, 80, 80])
+    province = province_of(cr.load(covenant([mark()]), registrations=units, reports=reports))
+
+    assert classes(province) == {"an": "a", "z": "b"}
+    assert classes(province, "q1") == {"x": "a", "an": "b"}
+
+
+@pytest.mark.parametrize(
+    ("chi", "marks", "away"),
+    [
+        (person("chi", active=m.Dates(date(2026, 10, 1))), [None, None, None, 97], ()),
+        (person("chi"), [None, None, None, 97], ("q1", "q2", "q3")),
+    ],
+)
+def test_three_months_of_work_are_not_twelve_in_a_year_without_periods(chi, marks, away):
+    year = whole_year_of(bloc_with(chi, marks, leave("chi", *away)))
+
+    assert classes(year) == {"an": "a"}
+    assert classes(whole_year_of(year)) == {"an": "a"}
+
+
+def test_last_years_leave_says_nothing_about_this_year():
+    open_ended = [m.Period("h1", "H1", 1, valid=UNTIL_JUNE), m.Period("h2", "H2", 1, valid=FROM_JULY)]
+    old = bloc_with(person("chi"), [97], leave("chi", "h2"), open_ended)
+    table = covenant([mark()], periods=m.periods_of(2027, "quarter"), edition="2027")
+    new = linked(table, old, {}, takes_units=True, reports=rows("work", an=[80] * 4, chi=[90] * 4))
+
+    assert ranks(new, "q3") == {"chi": 1, "an": 2}
+
+
+def year_of_sums(*more_criteria, cases=(1, 0), **spans):
+    """Return a year that adds up the cases of quarters in which `overdue` replaces `late` in July."""
+    criteria = [mark(), per_case("late", valid=UNTIL_JUNE), per_case("overdue", valid=FROM_JULY), *more_criteria]
+    reports = rows("work", lan=[99] * 4) + rows("late", lan=cases) + rows("overdue", lan=[None, None, 4, 4])
+    quarters = cr.load(covenant(criteria, "late", "overdue"), registrations=people("lan"), reports=reports)
+    sums = {name: m.Link(from_="s", take="figure", of=name, period=span, over="sum") for name, span in spans.items()}
+    table = covenant([mark(step=0.01), *map(per_case, spans)], *spans, periods=())
+    return linked(table, quarters, sums | {"work": points_of("work")}, registrations=people("lan"))
+
+
+def test_a_sum_over_periods_that_the_source_does_not_ask_for_is_refused():
+    with pytest.raises(cr.CovenantError) as error:
+        year_of_sums(late="q1..q4")
+
+    assert error_codes(error) == {"E588"}
+    assert error.value.bloc is not None
+
+
+def test_two_sums_count_both_halves():
+    assert cr.score(year_of_sums(late="q1..q2", overdue="q3..q4"))["lan"].total == 99 - 1 - 8
+
+
+def test_a_figure_that_is_asked_for_information_may_be_added_up_all_year():
+    asked = m.Criterion("asked", "Late reports", 0, indicator=m.Indicator("late", "lower"))
+
+    assert cr.score(year_of_sums(asked, cases=[1, 0, 2, 3], late="q1..q4"))["lan"].total == 99 - 6
+
+
+def test_the_checklist_of_next_year_names_a_sum_over_a_part_of_the_year():
+    year = year_of_sums(late="q1..q2", overdue="q3..q4")
+    lines = list(review_lines(year, cr.next_year(year), "en"))
+
+    assert any(line.endswith("late (q1..q2), overdue (q3..q4)") for line in lines)
+
+
+def linked_contents(take, standards):
+    """Conduct and Work move from 30 + 70 to 40 + 60 points in July. Lan has 80 % in both, all year."""
+    contents = [
+        m.Content(
+            "1", "Conduct", 40, [mark("old-conduct", 30, valid=UNTIL_JUNE), mark("conduct", 40, valid=FROM_JULY)]
+        ),
+        m.Content("2", "Work", 70, [mark("old-work", 70, valid=UNTIL_JUNE), mark("work", 60, valid=FROM_JULY)]),
+    ]
+    reports = rows("old-conduct", lan=[24, 24]) + rows("old-work", lan=[56, 56])
+    reports += rows("conduct", lan=[None, None, 32, 32]) + rows("work", lan=[None, None, 48, 48])
+    quarters = cr.load(covenant(contents), registrations=people("lan"), reports=reports)
+    table = covenant([mark(f"c{part}", points, 0.01) for part, points in standards.items()], periods=())
+    figures = {f"c{part}": take(part) for part in standards}
+    return linked(table, quarters, figures, registrations=people("lan"))
+
+
+def test_the_points_of_a_content_whose_standard_changes_are_refused():
+    with pytest.raises(cr.CovenantError) as error:
+        linked_contents(points_of, {"1": 40, "2": 60})
+
+    assert error_codes(error) == {"E589"}
+
+
+def test_its_percentage_or_the_total_may_be_taken():
+    by_percent = linked_contents(lambda part: m.Link(from_="s", take="percent", of=part), {"1": 100})
+    by_total = linked_contents(lambda part: points_of(), {"1": 100})
+
+    assert (cr.score(by_percent)["lan"].total, cr.score(by_total)["lan"].total) == (80, 80)
+
+
+def test_the_points_of_a_content_whose_rows_change_but_not_its_standard_may_be_taken():
+    contents = [m.Content("1", "Work", 100, [mark("old", valid=UNTIL_JUNE), mark("new", valid=FROM_JULY)])]
+    reports = rows("old", lan=[70, 70]) + rows("new", lan=[None, None, 90, 90])
+    quarters = cr.load(covenant(contents), registrations=people("lan"), reports=reports)
+    year = linked(covenant([mark()], periods=()), quarters, {"work": points_of("1")}, registrations=people("lan"))
+
+    assert cr.score(year)["lan"].total == 80
