@@ -22,6 +22,7 @@ from covenant_rules._common.language import Text, id_of, word
 from covenant_rules._common.names import clean_name
 from covenant_rules._load.tabular.captions import captions_of_one_file
 from covenant_rules._load.tabular.cells import BLOC, MEASURE, NOTE, STAGE, TASK, UNIT, VALUE, Cell
+from covenant_rules._load.tabular.compared_columns import without_compared_columns
 from covenant_rules._load.tabular.date_order import refuse_unclear_dates, shows_month_first
 from covenant_rules._load.tabular.doubtful_rows import check_doubtful_rows
 from covenant_rules._load.tabular.figures import figure_cells
@@ -102,7 +103,8 @@ def tables_by_grid(grids: Sequence[Grid], vocabulary: Vocabulary) -> dict[Grid, 
         else:
             tables = find_tables(grid, vocabulary)
         for table in tables:
-            table.layout = under_caption(table.layout, table.caption, vocabulary)
+            layout = under_caption(table.layout, table.caption, vocabulary)
+            table.layout = without_compared_columns(layout, table.caption, vocabulary)
         by_grid[grid] = tables
     all_tables = list(chain(*by_grid.values()))
     captions = captions_of_one_file([table.caption for table in all_tables])

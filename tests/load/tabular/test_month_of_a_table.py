@@ -1,0 +1,253 @@
+"""A table's figures stay in its own period, beside scales, compared columns, school years and a person's dates."""
+
+import csv
+from datetime import date
+
+import openpyxl
+import polars as pl
+import pytest
+from tests.load.tabular.monthly_marks import (
+    FROM_DECEMBER,
+    HEADER,
+    LAN,
+    MARK,
+    MONTHS,
+    SCHOOL,
+    covenant,
+    load,
+    marks,
+    refusal,
+    workbook,
+)
+
+import covenant_rules as cr
+from covenant_rules import model as m
+
+MARCH = {"t3": 80}
+WEEKS = [m.Period(f"w{week}", f"Tuần {week}") for week in (2, 4, 5, 12)]
+DATED_WEEKS = [
+    m.Period("w2", "Tuần 2 (12/1 - 18/1)", valid=m.Dates(date(2026, 1, 12), date(2026, 1, 18))),
+    m.Period("w10", "Tuần 10 (9/3 - 15/3)", valid=m.Dates(date(2026, 3, 9), date(2026, 3, 15))),
+]
+
+
+def table(columns):
+    return [["STT", "Họ và tên", *columns], [1, LAN, *columns.values()]]
+
+
+def skipped(reports):
+    (warning,) = (warning for warning in load(reports).warnings if warning.code == "W614")
+    return warning.message("en")
+
+
+@pytest.mark.parametrize("header", ["Điểm (thang 10)", "Điểm thang 4", "ĐIỂM - THANG 5"])
+def test_a_column_with_a_scale_is_of_no_month(tmp_path, header):
+    path = workbook(tmp_path, table({"Điểm": 80, header: 4}), sheet="Tháng 3")
+    assert marks(path) == MARCH
+    assert header in skipped(path)
+
+    with pytest.raises(cr.CovenantError):
+        load(workbook(tmp_path, table({header: 4}), sheet="Tháng 3"))
+
+
+def test_a_scale_in_a_header_of_two_rows_is_no_month(tmp_path):
+    rows = [["STT", "Họ và tên", "Điểm", None], [None, None, "Tháng 3", "Thang 10"], [1, LAN, 80, 8]]
+    assert marks(workbook(tmp_path, rows)) == MARCH
+
+
+def test_a_measure_may_have_a_scale_in_its_title():
+    terms = cr.covenant_of("Staff", [m.Criterion("diem", "Điểm (thang 10)", 10, graded=1)], periods=MONTHS)
+    bloc = cr.load(terms, reports=[{"Họ và tên": LAN, "Điểm (thang 10) tháng 3": 8}])
+    assert [result.total for result in cr.score(bloc, period="t3")] == [8]
+
+
+@pytest.mark.parametrize(
+    ("header", "period"),
+    [
+        ("Diem thang 3", "t3"),
+        ("Diem thang 10", "t10"),
+        ("Điểm (thang 3 nam 2026)", "t3"),
+        ("Điểm thang 10/2026", "t10"),
+    ],
+)
+def test_a_header_may_lack_the_tone_of_its_month(tmp_path, header, period):
+    assert marks(workbook(tmp_path, table({header: 80}))) == {period: 80}
+
+
+@pytest.mark.parametrize("name", ["thang 3", "thang 10"])
+def test_a_worksheet_or_a_label_may_lack_the_tone_of_its_month(tmp_path, name):
+    expected = {f"t{name.split()[1]}": 80}
+    assert marks(workbook(tmp_path, [HEADER, MARK], sheet=name)) == expected
+    assert marks(workbook(tmp_path, [f"Kỳ báo cáo: {name}", HEADER, MARK])) == expected
+
+
+@pytest.mark.parametrize(
+    "line",
+    [
+        "Thang điểm: 10",
+        "Thang điểm: thang 10",
+        "BẢNG ĐIỂM THANG 10",
+        "Quy mô: 3",
+        "Thời gian tuyển dụng: 09/2015",
+        "Tháng năm sinh: 09/1990",
+        "Chức vụ: Trưởng phòng - Thời gian bổ nhiệm: 02/2026",
+        "Phiếu số: 02/2026",
+        "BẢNG TỔNG HỢP ĐIỂM NĂM 2026",
+        "BẢNG ĐIỂM THEO QUY CHẾ NĂM 2025",
+        "BẢNG ĐIỂM NĂM HỌC 2025-2026",
+        "DANH SÁCH CÁN BỘ TUYỂN DỤNG NĂM 2025",
+        "KẾT QUẢ SO VỚI NĂM 2025",
+    ],
+)
+def test_a_line_that_is_about_something_else_gives_no_month_and_does_no_harm(tmp_path, line):
+    assert marks(workbook(tmp_path, [line, HEADER, MARK], sheet="Tháng 1")) == {"t1": 80}
+    assert refusal(workbook(tmp_path, [line, HEADER, MARK])).code == "E618"
+
+
+@pytest.mark.parametrize(
+    "line",
+    [
+        "BANG DIEM THANG 3/2026",
+        "BẢNG ĐIỂM THANG 3",
+        "BẢNG ĐIỂM THÁNG 3 THANG 10",
+        "PHÒNG KẾ TOÁN - BẢNG ĐIỂM THÁNG 3/2026",
+        "SỔ THEO DÕI NỀ NẾP THÁNG 3",
+        "BẢNG ĐIỂM THÁNG 3/2026 - PHÒNG KẾ TOÁN",
+        "Thống kê điểm tháng 3 đối với viên chức",
+        "ĐIỂM THI ĐUA TỔ 1 THÁNG 3/2026",
+        "BẢNG ĐIỂM THÁNG 3 NĂM HỌC 2025-2026",
+        "BẢNG ĐIỂM THÁNG 3 - NĂM HỌC: 2025-2026",
+        "Kỳ tính điểm: 03/2026",
+        "Tháng đánh giá: 3",
+        "Tháng sinh hoạt: 3",
+        "Phòng: Kế toán - Tháng: 3/2026",
+        "Phòng: Tuyển dụng - Tháng: 3/2026",
+        "Báo cáo tuyển dụng: 03/2026",
+        "Kết quả hồ sơ: 03/2026",
+    ],
+)
+def test_a_line_gives_its_month_and_contradicts_a_copied_worksheet(tmp_path, line):
+    assert marks(workbook(tmp_path, [line, HEADER, MARK])) == MARCH
+    assert refusal(workbook(tmp_path, [line, HEADER, MARK], sheet="Tháng 2")).code == "E619"
+
+
+@pytest.mark.parametrize("line", ["TRƯỜNG MẦM NON THÁNG 8", "Thời gian họp: tháng 4/2026"])
+def test_a_column_of_periods_overrules_a_line_that_is_taken_for_one(tmp_path, line):
+    lines = [line, "BẢNG TỔNG HỢP ĐIỂM THÁNG 3 NĂM 2026"]
+    assert "“Kỳ”" in refusal(workbook(tmp_path, [*lines, HEADER, MARK])).help("en")
+    assert marks(workbook(tmp_path, [*lines, *table({"Kỳ": "Tháng 3", "Điểm": 80})])) == MARCH
+
+
+def test_last_months_mark_may_stand_beside_this_months(tmp_path):
+    path = workbook(tmp_path, table({"Điểm": 60}), sheet="Tháng 2")
+    book = openpyxl.load_workbook(path)
+    march = book.create_sheet("Tháng 3")
+    for row in table({"Điểm tháng 2": 60, "Điểm": 80}):
+        march.append(row)
+    book.save(path)
+
+    assert marks(path) == {"t2": 60, "t3": 80}
+    assert "Điểm tháng 2" in skipped(path)
+
+
+@pytest.mark.parametrize("own", ["Điểm", "Điểm tháng 1"])
+@pytest.mark.parametrize("compared", ["Điểm tháng 12", "Điểm (Tháng 12)"])
+def test_last_december_is_not_this_december(tmp_path, compared, own):
+    rows = ["BẢNG ĐIỂM THÁNG 1 NĂM 2026", *table({compared: 60, own: 80})]
+    assert marks(workbook(tmp_path, rows)) == {"t1": 80}
+
+
+@pytest.mark.parametrize("header", ["Điểm (Tháng 2)", "diem@t2"])
+def test_an_earlier_month_that_is_set_apart_is_a_report(tmp_path, header):
+    assert marks(workbook(tmp_path, table({header: 60, "Điểm": 80}), sheet="Tháng 3")) == {"t2": 60, "t3": 80}
+
+
+@pytest.mark.parametrize("sheet", ["Sheet1", "Tháng 1", "Tháng 3"])
+def test_a_table_of_all_months_so_far_is_read_whole(tmp_path, sheet):
+    rows = table({"Điểm tháng 1": 60, "Điểm tháng 2": 70, "Điểm tháng 3": 80})
+    assert marks(workbook(tmp_path, rows, sheet=sheet)) == {"t1": 60, "t2": 70, "t3": 80}
+
+
+@pytest.mark.parametrize(
+    "title", ["BẢNG TỔNG HỢP ĐIỂM NĂM 2025", "BẢNG ĐIỂM TỔ 1 NĂM 2025", "Kết quả năm 2025 - Phòng Kế toán (bản in)"]
+)
+def test_last_years_summary_is_refused(tmp_path, title):
+    rows = [title, *table({"Điểm tháng 1": 60, "Điểm tháng 2": 80})]
+    assert refusal(workbook(tmp_path, rows)).code == "E621"
+
+
+@pytest.mark.parametrize(
+    ("periods", "month", "right", "wrong"),
+    [
+        (MONTHS, 3, "2025-2026", "2026-2027"),
+        (MONTHS, 10, "2026-2027", "2025-2026"),
+        (FROM_DECEMBER, 10, "2026-2027", "2025-2026"),
+        (SCHOOL, 3, "2026-2027", "2025-2026"),
+    ],
+)
+def test_a_school_year_gives_the_year_of_its_month(tmp_path, periods, month, right, wrong):
+    def titled(years):
+        return workbook(tmp_path, [f"BẢNG ĐIỂM THÁNG {month} NĂM HỌC {years}", HEADER, MARK], sheet=f"Tháng {month}")
+
+    assert marks(titled(right), periods) == {f"t{month}": 80}
+    assert refusal(titled(wrong), periods).code == "E621"
+
+
+@pytest.mark.parametrize(
+    ("group", "period"),
+    [("Thời gian công tác", "t3"), ("Thời gian", "t7"), ("Kết quả công tác", "t7"), ("Đánh giá học sinh", "t7")],
+)
+def test_only_a_persons_own_months_are_no_column_of_periods(tmp_path, group, period):
+    rows = [["STT", "Họ và tên", group, None, "Điểm"], [None, None, "Năm", "Tháng", None], [1, LAN, None, 7, 80]]
+    assert marks(workbook(tmp_path, rows, sheet="Tháng 3")) == {period: 80}
+
+
+@pytest.mark.parametrize(
+    ("line", "week"),
+    [
+        ("BẢNG ĐIỂM THI ĐUA TUẦN 5", "w5"),
+        ("Bảng điểm tuần 05 năm 2026", "w5"),
+        ("LỚP 10 TUẦN THỨ 5 - NĂM HỌC 2026-2027", "w5"),
+        ("BẢNG ĐIỂM TUẦN 5 (từ ngày 29 tháng 9)", "w5"),
+        ("BẢNG ĐIỂM TUẦN 12 THÁNG 11", "w12"),
+        ("Tuần: 5", "w5"),
+    ],
+)
+def test_a_title_gives_its_week_and_contradicts_a_copied_worksheet(tmp_path, line, week):
+    assert marks(workbook(tmp_path, [line, HEADER, MARK]), WEEKS) == {week: 80}
+    assert refusal(workbook(tmp_path, [line, HEADER, MARK], sheet="Tuần 4"), WEEKS).code == "E619"
+
+
+@pytest.mark.parametrize(("line", "code"), [("BẢNG ĐIỂM TUẦN 6", "E619"), ("BẢNG ĐIỂM TUẦN 4 NĂM 2025", "E621")])
+def test_a_week_that_the_covenant_lacks_is_refused(tmp_path, line, code):
+    assert refusal(workbook(tmp_path, [line, HEADER, MARK], sheet="Tuần 4"), WEEKS).code == code
+
+
+@pytest.mark.parametrize(
+    "line", ["KẾT QUẢ SO VỚI TUẦN 2", "KẾT QUẢ TUẦN 2-5", "KẾT QUẢ TUẦN 2 ĐẾN TUẦN 5", "BẢNG ĐIỂM TUẦN 2 THÁNG 3"]
+)
+def test_a_line_about_other_weeks_leaves_the_worksheets(tmp_path, line):
+    assert marks(workbook(tmp_path, [line, HEADER, MARK], sheet="Tuần 4"), WEEKS) == {"w4": 80}
+
+
+def test_a_week_of_a_month_is_the_covenants_only_if_it_has_days_in_that_month(tmp_path):
+    assert marks(workbook(tmp_path, ["BẢNG ĐIỂM TUẦN 2 THÁNG 1", HEADER, MARK]), DATED_WEEKS) == {"w2": 80}
+    assert refusal(workbook(tmp_path, ["BẢNG ĐIỂM TUẦN 2 THÁNG 3", HEADER, MARK]), DATED_WEEKS).code == "E618"
+
+
+def test_a_week_in_a_title_leaves_a_covenant_of_months_its_month(tmp_path):
+    assert marks(workbook(tmp_path, ["BẢNG ĐIỂM TUẦN 2 THÁNG 3/2026", HEADER, MARK])) == MARCH
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("count", [3, 300])
+def test_dicts_frames_and_files_skip_the_same_scale(tmp_path, count):
+    rows = [{"Họ và tên": f"Cán bộ {n}", "Điểm tháng 3": 80, "Điểm (thang 10)": 8} for n in range(count)]
+    with (tmp_path / "diem.csv").open("w", encoding="utf-8", newline="") as file:
+        csv.writer(file).writerows([rows[0], *(row.values() for row in rows)])
+    book = workbook(tmp_path, [list(rows[0]), *(list(row.values()) for row in rows)])
+
+    for period, total in (("t3", 80), ("t10", None)):
+        for reports in (rows, tmp_path / "diem.csv", book):
+            assert {result.total for result in cr.score(cr.load(covenant(), reports=reports), period=period)} == {total}
+        assert set(cr.score(covenant(), pl.DataFrame(rows), period=period).table["total"]) == {total}
