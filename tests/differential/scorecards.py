@@ -203,9 +203,10 @@ class Scorecard:
         return exemptions if exemptions.issubset(LEFT_OUT) else set()
 
     def is_made_up_for(self, node):
-        """Whether *node* is a content that is emptied by rescaling alone."""
+        """Whether *node* is a content that is emptied by rescaling alone, or an emptied mean that is not added up."""
         emptying = self.emptying(node)
-        return bool(emptying) and "drop" not in emptying
+        leaves_anyway = node.get("combine") == "mean" and not is_sum(self.sheet)
+        return bool(emptying) and (leaves_anyway or "drop" not in emptying)
 
     def entered(self, node, stage):
         """Return what a part earns with stated or agreed points. Its vetoes strike, but it waits for no figure."""

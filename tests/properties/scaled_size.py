@@ -87,7 +87,8 @@ def _stays_in_a_mean(part, report):
     if _left_out_by(part, report) or not Fraction(part["points"]):
         return False
     if "criteria" in part and not report.stated(part):
-        return _standard(part["criteria"], report, None, "drop") > 0
+        staying = (None,) if part.get("combine") == "mean" else (None, "drop")
+        return _standard(part["criteria"], report, *staying) > 0
     return True
 
 

@@ -78,6 +78,8 @@ def empty_a_content(drawing, year):
     content = tape.of(covenant["contents"])
     parents = {"rescale": content, "rescale_sheet": covenant}
     treatments = [treatment for treatment, parent in parents.items() if parent.get("combine", "sum") == "sum"]
+    if not treatments and content["combine"] == "mean":
+        treatments = ["drop"]
     criteria = list(nodes_of(content))
     # A copy in another content would inherit a treatment that may not suit it.
     if not treatments or any(criterion["id"] == "original" or not criterion["points"] for criterion in criteria):

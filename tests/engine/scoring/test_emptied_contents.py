@@ -1,5 +1,6 @@
 """A content of which exemptions leave no criterion, beside sums, means and the best."""
 
+import polars as pl
 import pytest
 from tests.engine.scoring.years import TWO_MONTHS, covenant, criterion, parts, score, totals
 
@@ -29,6 +30,9 @@ def two_contents(inner, outer, treatment, **keys):
         ("mean", "sum", "drop", 80),
         ("sum", "mean", "rescale", 80),
         ("sum", "mean", "drop", 40),
+        ("mean", "mean", "drop", 80),
+        ("mean", "mean", "zero", 40),
+        ("best_of", "mean", "drop", 40),
     ],
 )
 def test_the_other_content_makes_up_for_what_is_rescaled(inner, outer, treatment, total, of_content):
@@ -111,3 +115,28 @@ def test_a_floor_is_at_most_the_standard_that_rescaling_leaves():
     standings = score(terms, {"a": EXEMPT | {"rate": 0}, "b": {"rate": 0, "other": 80}})
     assert totals(standings) == {"a": (25 + 80) * 200 / 125, "b": 40 + 80}
     assert "at most the standard that rescaling leaves" in standings["a"].ledger.text("en")
+
+
+def test_an_emptied_mean_takes_neither_its_weight_nor_its_floor_into_the_mean():
+    terms = two_contents("mean", "mean", "drop")
+    terms["contents"][0] |= {"limits": {"floor": 30}, "weight": 3}
+    terms["contents"].append(content(3))
+    standings = score(terms, {"a": EXEMPT | {"agreed:3": 60}, "b": {"rate": 0, "other": 80}})
+
+    assert totals(standings) == {"a": 70, "b": (3 * 30 + 80 + 80) / 5}
+    assert "(80 + 60) / 2 = 70" in standings["a"].ledger.text("en")
+
+
+def test_a_mean_leaves_for_a_post_that_has_none_of_its_criteria():
+    terms = two_contents("mean", "mean", None, posts={"leader": ["1.1"], "clerk": []})
+    figures = {"a": {"other": 80}, "b": {"rate": 20, "other": 80}}
+    standings = score(terms, figures, {"a": {"post": "clerk"}, "b": {"post": "leader"}})
+
+    assert totals(standings) == {"a": 80, "b": 50}
+
+
+def test_a_frame_leaves_out_an_emptied_mean():
+    rows = [{"unit": "a", **EXEMPT, "note": "Hội nghị"}, {"unit": "b", "rate": 20, "other": 80}]
+    table = cr.score(cr.load(two_contents("mean", "mean", "drop")).covenant, pl.DataFrame(rows)).table
+
+    assert dict(table.select("unit", "total").iter_rows()) == {"a": 80, "b": 50}
