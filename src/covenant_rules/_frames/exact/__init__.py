@@ -8,7 +8,8 @@ The formula becomes a *program* of operations on whole numbers, which numpy runs
    spares that for a figure under entered points.
 3. `results.py` writes the numbers as decimals or text.
 
-`integers.py` keeps whole numbers in polars from overflowing, and `arrays.py` names the types of numpy's arrays.
+`integers.py` keeps whole numbers in polars from overflowing, `memory.py` reads columns as numpy's arrays, and
+`arrays.py` names the types of those.
 
 - A column holds numerators over its *scale*: with the scale 10, 925 is 92.5. A *wide number* needs more than 64 bits.
 - A null is a *gap*. It leaves a range with a low and a high *end*; a result is *settled* where the two meet.
