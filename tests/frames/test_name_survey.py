@@ -1,5 +1,6 @@
 """One pass over the names of a large table finds what a look at each name finds."""
 
+import re
 from collections import Counter
 from unittest.mock import patch
 
@@ -11,6 +12,7 @@ from hypothesis import given, settings
 from hypothesis import strategies as st
 
 from covenant_rules._frames.reading import spellings, usual_names
+from covenant_rules._frames.reading.codes import have_template
 from covenant_rules._frames.reading.lost_letters import SIGNS
 from covenant_rules._frames.reading.sources import Source
 
@@ -41,6 +43,20 @@ def test_a_survey_doubts_what_a_search_of_each_name_doubts(template, odd, row):
     assert (survey.hashes is None) == names.str.contains(usual_names.UNUSUAL).any()
     if survey.hashes is not None:
         assert pl.Series(survey.hashes).is_duplicated().equals(usual_names.skeletons(names).is_duplicated())
+
+
+def test_the_pattern_takes_any_digit_for_any_other():
+    """Or the first code could not answer for all."""
+    without_any_digit = re.sub(r"\[0-9]|\{[0-9,]+}", "", usual_names.doubtful_pattern())
+
+    assert not re.search("[0-9]", without_any_digit)
+
+
+@pytest.mark.parametrize("odd", [*ODD_NAMES, "CB9999", "CA1001", "CC1001", "CB10á"])
+def test_codes_may_differ_only_in_their_digits(odd):
+    names = pl.Series(["", "CB0420", odd, "CB0017"])[1:]
+
+    assert have_template(names, "CB0420") == bool(re.fullmatch("CB[0-9]{4}", odd))
 
 
 @pytest.mark.parametrize("sign", [*SIGNS, ": "])
