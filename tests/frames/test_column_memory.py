@@ -6,7 +6,7 @@ from hypothesis import given, settings
 from hypothesis import strategies as st
 
 from covenant_rules._frames.exact.integers import SAMPLE, distinct_rows, in_lowest_terms, with_zeros
-from covenant_rules._frames.exact.memory import mask_of
+from covenant_rules._frames.exact.memory import digits_and_mask, mask_of
 from covenant_rules._frames.reading.spellings import bloc_numbers
 
 
@@ -25,6 +25,19 @@ def test_masks_and_gaps_of_any_slice(cells, start, is_whole):
     assert with_zeros(column).tolist() == [cell or 0 for cell in cells[start:]]
     assert mask_of(answers).tolist() == [cell is None for cell in cells[start:]]
     assert mask_of(column.is_null()).tolist() == [cell is None for cell in cells[start:]]
+
+
+@given(st.lists(st.sampled_from([None, 0, -7, 950, -(2**63), 2**63, 2**64 + 5]), min_size=3), st.integers(0, 2))
+@settings(max_examples=50, deadline=None)
+def test_decimals_give_their_digits_only_if_all_fit_64_bits(cells, start):
+    column = sliced(cells, pl.Int128, 0, is_whole=True).cast(pl.Decimal(scale=0))[start:]
+
+    read = digits_and_mask(column)
+
+    if {2**63, 2**64 + 5} & set(cells[start:]):
+        assert read is None
+    else:
+        assert [array.tolist() for array in read] == [column.fill_null(0).to_list(), column.is_not_null().to_list()]
 
 
 def test_each_of_many_masks_parts_rows():

@@ -26,6 +26,27 @@ def values_and_mask(column: pl.Series) -> tuple[Ints, Mask | None]:
     return values, _bits(array, VALIDITY)
 
 
+def digits_and_mask(column: pl.Series) -> tuple[Ints, Mask] | None:
+    """Return the digits of integers or decimals, with 0 in gaps, and the filled rows; None if 64 bits are too few.
+
+    >>> digits_and_mask(pl.Series(["9.5", None]).cast(pl.Decimal(scale=2)))
+    (array([950,   0]), array([ True, False]))
+    """
+    is_filled = mask_of(column.is_not_null())
+    if not column.dtype.is_decimal():
+        narrow = column.cast(pl.Int64, strict=False)
+        fits = narrow.null_count() == column.null_count()
+        return (narrow.fill_null(0).to_numpy(), is_filled) if fits else None
+    # A decimal has two halves of 64 bits. In a number that fits the low one, the high one only repeats the sign.
+    array = column.to_arrow()
+    halves = np.frombuffer(array.buffers()[VALUES], np.int64)[2 * array.offset :][: 2 * len(array)]
+    low, high = halves[::2].copy(), halves[1::2]
+    if column.has_nulls():
+        low *= is_filled
+        high = high * is_filled
+    return (low, is_filled) if (high == low >> 63).all() else None
+
+
 def mask_of(answers: pl.Series) -> Mask:
     """Return a column of booleans without gaps as an array.
 
