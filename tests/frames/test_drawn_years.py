@@ -9,6 +9,7 @@ import polars as pl
 import pytest
 from attrs import evolve
 from tests.frames.frames import expected, got, rows_of, same
+from tests.support.shortcuts import replaced
 from tests.support.years import load_without_lints, year_of
 
 import covenant_rules as cr
@@ -49,6 +50,32 @@ def test_a_table_gets_the_linked_figures_of_the_folder(seed):
     bloc = load_without_lints(year)
     rows = year.reports or [{"unit": bloc.registrations[0].unit}]
     assert same(expected(bloc), got(cr.score(bloc, pl.DataFrame(rows), ledger=True, decimals=None)))
+
+
+def wide_frame(year):
+    """Return a row for each unit. Each column of short numbers has floats, as a program would give them."""
+    rows = {}
+    for row in year.reports:
+        rows.setdefault(row["unit"], {"unit": row["unit"], "note": "The meeting"})[row["measure"]] = row["value"]
+    texts = pl.DataFrame(list(rows.values()), infer_schema_length=None)
+    numbers = [column for column in texts.drop("unit") if column.str.contains(r"^-?\d{1,9}(\.\d{1,4})?$").all()]
+    return texts.with_columns(column.cast(pl.Float64) for column in numbers)
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("seed", range(9))
+def test_a_changing_year_in_floats_gets_what_its_dicts_get(seed):
+    """These years have dated criteria and lines, posts and leave, and every third has links."""
+    year = year_of(seed, by_period=True, linked=seed % 3 == 0, complete=seed % 2 == 0, without={"mergers", "tasks"})
+    bloc = load_without_lints(year)
+    frame = wide_frame(year)
+
+    for many in (1, sys.maxsize):  # with the quick ways of long tables, and without them
+        limits = ("reading.packing.MANY_CELLS", "reading.usual_names.MANY_NAMES")
+        with replaced({f"_frames.{limit}": many for limit in limits} | {"_frames.exact.plan.FEW_ROWS": 0}):
+            scores = cr.score(bloc, frame, ledger=True, decimals=None, all_registered=True)
+        assert scores.bad == ()
+        assert same(expected(bloc), got(scores))
 
 
 if __name__ == "__main__":
