@@ -90,7 +90,9 @@ def test_confirming_does_not_hide_words_that_say_otherwise(book):
 
 @pytest.mark.bulk
 def test_a_confirmation_lapses_when_the_rule_changes(book):
-    book.review("3", correction="Mỗi lỗi trừ 9 điểm", state="Đã xác nhận")
+    book.review("3", correction="Mỗi lỗi trừ 9 điểm")
+    book.refresh()
+    book.confirm("3")
     book.refresh()
     assert (open_rows(book), book.shown("3")["state"]) == ("4", "Đã xác nhận")
     assert book.load().covenant.nodes["3"].wording == RANGES[2]

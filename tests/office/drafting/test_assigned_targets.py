@@ -258,6 +258,7 @@ def test_the_levels_are_one_grid_beside_the_names(tmp_path):
         sentence = filled(workbook.shown(number)["correction"], unit, better)
         workbook.review(number, correction=sentence, state="Đã xác nhận")
     workbook.refresh()
+    workbook.confirm("1")  # its penalty was in the office's words, whose reading is shown only now
     book = openpyxl.load_workbook(workbook.path)
     heads = [cell.value for cell in book["Đơn vị"][2][1:3]]
     for column, value in enumerate(["Xã An", 200, 4.5], 1):
