@@ -196,6 +196,17 @@ def targets_of(line: Line) -> Iterator[Target]:
             yield Target(line, setting, comparison)
 
 
+def counts_steps_from_zero(line: Line) -> bool:
+    """Say whether the 0 under `target` is only where steps begin, as in “every 2 absences take 1 point”.
+
+    For a bonus on a figure that may be negative, such as growth, 0 is a real target.
+    """
+    if line.rule.id != "core.exceed_points" or line.settings.get("target") != 0:
+        return False
+    lowest = line.sources["actual"].quantity.range.low
+    return line.effect is Effect.PENALTY or (lowest is not None and lowest >= 0)
+
+
 def target_uses(
     rule: Rule, settings: Mapping[str, object], evidence: frozenset[str]
 ) -> Sequence[tuple[str, TargetComparison]]:

@@ -20,6 +20,7 @@ from covenant_rules._engine.compiled.covenant import Effect, Line, Source
 from covenant_rules._engine.compiled.targets import (
     DIVISION_OPS,
     TARGET_NAMES,
+    counts_steps_from_zero,
     directions_in,
     targets_of,
 )
@@ -216,6 +217,8 @@ class _Reader:
 
     def targets(self) -> Iterator[Indicator]:
         """Yield the results that the formula holds against a target, such as `done / due` in `done / due >= target`."""
+        if counts_steps_from_zero(self.line):
+            return
         for target in targets_of(self.line):
             # Only a setting that is named as a target counts, and only if the formula holds something against it.
             if target.setting not in TARGET_NAMES or target.comparison.operation is None:

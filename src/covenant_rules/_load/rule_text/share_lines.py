@@ -13,7 +13,6 @@ from typing import Any
 
 from attrs import evolve
 
-from covenant_rules._common.language import say
 from covenant_rules._engine.compiled.titles import upper_first
 from covenant_rules._engine.formula.quantity import Unit
 from covenant_rules._engine.formula.table import Band
@@ -183,7 +182,7 @@ def _plain_share(writer: Writer, formula: Clause, share: Share, title: str) -> d
         quantity = quantity if is_rate else RESULT
     # For “Điểm = thực hiện/kế hoạch x 5” (done / planned × 5), units report their per cent of the plan.
     elif is_of_plan:
-        title = say("drafting.against_plan", "vi", writer.title)
+        title = writer.against_plan(writer.title)
     measure = writer.declare(writer.id, title, quantity)
     if target == FULL_PERCENT and not is_of_plan:  # a share that cannot pass 100 %
         return {"award": "core.percentage", "from": {"value": measure}}

@@ -13,7 +13,6 @@ from typing import Any
 
 from attrs import evolve, frozen
 
-from covenant_rules._common.language import say
 from covenant_rules._engine.formula.table import Band
 from covenant_rules._load.rule_text import vocabulary as words
 from covenant_rules._load.rule_text.awards import RESULT, banded_line, percent_quantity, with_unit
@@ -82,7 +81,7 @@ def target_lines(
     is_relative = target.per_cent is None and not target.is_rate
     title = writer.title if met is None or met.points == writer.points else met.condition
     if target.per_cent is not None and not target.is_rate:
-        title = say("drafting.against_plan", "vi", title)
+        title = writer.against_plan(title)
     quantity = RESULT if is_relative else percent_quantity(MAX_PERCENT_OF_PLAN)
     measure = writer.declare(writer.id, title, quantity)
     _note_assumptions(writer, target, title, steps)
