@@ -97,6 +97,18 @@ def test_a_row_that_was_stored_as_settled_does_not_hold_up_the_next_year(stored_
     assert bloc.year.successors.exists()
 
 
+@pytest.mark.parametrize(("heading", "begins"), [("Điểm thưởng (5%)", False), ("Điểm thưởng (tối đa 5 điểm)", True)])
+def test_the_next_year_links_to_no_points_whose_cap_is_in_doubt(heading, begins, any_database, database):
+    rows = f"TT;Nội dung;Điểm\nI;Nhiệm vụ;100\n1;Việc chính;100\nII;{heading};\n2;Mô hình;3\n3;Sáng kiến;3"
+    head = account("thu-ky", (None, "admin", ""))
+    bloc = head.open_year("Khối", covenant=upload("bang.csv", rows))
+    head.change("setup/units", {"names": "Xã A"})
+    head.fill("xa-a", {"1": "100", "2": "3", "3": "3"}, "theo sổ")
+    page = head.post("next-year")
+    assert bloc.year.successors.exists() == begins
+    assert begins or "xác nhận" in page.text
+
+
 BACKWARDS = "Kỷ luật;10;Mỗi lần bị nhắc nhở mất 1 điểm"
 AS_PENALTY = {"way": "declining", "each": "1"}
 

@@ -29,6 +29,13 @@ def test_the_advice_makes_them_levels():
     assert imported([(f"+ {text}", points) for text, points in BANDS], points=40) == (50, [])
 
 
+def test_the_doubt_counts_a_last_band_that_took_the_next_row_for_its_part():
+    rows = [("Nội dung", "Mức điểm"), ("1. Kinh tế", ""), ("- Thu nhập bình quân:", ""), *BANDS, ("- Có sổ sách", 15)]
+    draft = cr.import_table(as_csv(rows))
+    doubts = [question.en for row in draft.rows for question in row.questions]
+    assert doubts[0].startswith("the 3 rows from this one")
+
+
 def test_a_printed_sum_decides():
     assert imported(BANDS, total=90) == (90, [])
 

@@ -15,6 +15,8 @@ from covenant_rules_server.state.tables import outline
 from covenant_rules_server.wording import spoken
 
 NOT_CONFIRMED = "E984"
+# The library stores these words in a row whose sign, cap or sum is in doubt: “not even entered points are scored”.
+POINTS_WAIT = "chưa xác nhận thì chưa chấm được, kể cả với điểm ghi sẵn"
 
 
 @cached(MAX_YEARS)
@@ -64,8 +66,10 @@ def record_as_source(bloc: cr.Bloc, stage: str) -> bytes:
     parts = cr.definition(bloc)
     entered = {criterion.id for criterion in bloc.covenant.criteria if _is_entered(criterion)}
     for node, _siblings in outline(parts["covenant"]["contents"]):
-        # Such a release left no question on a rule that it trusted, and never held up entered points.
-        if (node.get("review") or {}).keys() == {"read"} or node["id"] in entered:
+        review = node.get("review") or {}
+        # Such a release left no question on a rule that it trusted, and held up entered points only where it said so.
+        was_scored = node["id"] in entered and POINTS_WAIT not in str(review.get("open"))
+        if review.keys() == {"read"} or was_scored:
             node.pop("review", None)
     settled = cr.load(parts.pop("covenant"), **parts, sources=bloc.sources)
     return cr.record(evolve(settled, reports=bloc.reports, illustrative=bloc.illustrative), stage=stage)

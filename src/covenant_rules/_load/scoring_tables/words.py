@@ -180,6 +180,16 @@ def sign_of_heading(title: str) -> Effect | None:
     return sign_of(words) if re.fullmatch(opening + _LIST_FOLLOWS, words) else None
 
 
+def is_bare_heading(title: str) -> bool:
+    """Say whether a title only announces bonuses or penalties, perhaps with their points.
+
+    >>> is_bare_heading("Điểm thưởng (tối đa 5 điểm)"), is_bare_heading("Điểm thưởng (tối đa 5%)")
+    (True, False)
+    """
+    opening = f"(?:{PATTERNS['adjustments'].expression})"
+    return "%" not in title and re.fullmatch(opening + _NO_CAUSE, title.casefold()) is not None
+
+
 def names_both_signs(title: str) -> bool:
     """Say whether a title opens a section of bonuses and penalties alike, as `Điểm thưởng, điểm trừ` does."""
     return says("adjustments", title) and sign_of(title) is None and "trừ" in title.casefold()

@@ -65,6 +65,16 @@ def disordered_bands(writer: Writer) -> Iterator[Note]:
             yield Note(line.clauses[0].origin, "rise_and_fall")
 
 
+def caps_above_total(item: Item, writer: Writer) -> Iterator[Note]:
+    """Yield a note for each line whose cap exceeds that of its whole criterion, which may be for another line alone."""
+    for line in writer.lines:
+        own_cap = line.body.get("at_most")
+        for sign in ("bonus", "penalty"):
+            total = writer.limits.get(sign)
+            if sign in line.members[0] and own_cap and total and own_cap > total:
+                yield Note(Origin(item.row), "cap_above_total", (own_cap, total))
+
+
 def unread_exemptions(item: Item, writer: Writer) -> list[Note]:
     """Return a note for each row that leaves some units out, in words that the grammar passes over.
 

@@ -1,0 +1,153 @@
+"""No cap or sign that was guessed from a heading decides points unseen. Expected values are model-labelled."""
+
+import polars as pl
+import pytest
+from tests.load.rule_review.review_worksheet import Workbook
+from tests.load.rule_text.drawn_rules import CORE
+from tests.load.rule_text.worded import confirmed
+from tests.office.drafting.tables import as_csv
+
+import covenant_rules as cr
+
+HEAD = ("TT", "Nội dung", "Điểm chuẩn", "Cách chấm")
+WAITS = "E984"
+ENTERED = (100, 3, 3)
+PENALTIES = [("1", "Báo cáo", 30, "Mỗi báo cáo chậm trừ 1 điểm"), ("2", "Hội họp", 30, "Mỗi lần vắng trừ 1 điểm")]
+
+
+def section(title, points="", second="Có sáng kiến cấp tỉnh"):
+    """Return a table with 100 points, and two rows of 3 under *title*."""
+    tasks = [("I", "Nhiệm vụ", 100), ("1", "Nhiệm vụ chính", 100)]
+    return as_csv([HEAD, *tasks, ("II", title, points), ("2", "Có mô hình mới", 3), ("3", second, 3)])
+
+
+def definition(table):
+    return cr.import_table(table).definition()
+
+
+def doubts(table):
+    return " ".join(question.en for row in cr.import_table(table).rows for question in row.questions)
+
+
+def or_refusal(score):
+    try:
+        return score()
+    except cr.SpecError as error:
+        return error.diagnostics[0].code
+
+
+def total(covenant, figures):
+    row = {"unit": "a", **dict(zip(covenant["measures"], figures, strict=True))}
+    return or_refusal(lambda: cr.score(cr.load(covenant, registry=CORE, reports=[row]))["a"].total)
+
+
+@pytest.mark.parametrize(
+    ("title", "once_confirmed"),
+    [
+        ("Điểm thưởng (mỗi tiêu chí không quá 3 điểm)", 100 + 2 * 3),
+        ("Điểm thưởng (tối đa 3 điểm/nội dung)", 100 + 2 * 3),
+        ("Điểm trừ (mỗi nội dung trừ tối đa 3 điểm)", 100 - 2 * 3),
+        ("Điểm thưởng (tổng không quá 5 điểm)", 100 + 5),
+        ("Điểm thưởng (tối đa 5 điểm/năm)", 100 + 5),
+        ("Điểm thưởng (tối đa 5 điểm/tháng)", 100 + 5),
+        ("Điểm thưởng (mỗi đơn vị không quá 5 điểm)", 100 + 5),
+        ("Điểm thưởng (mỗi cá nhân không quá 5 điểm)", 100 + 5),
+    ],
+)
+def test_a_cap_among_other_words_waits_and_then_limits_what_it_names(title, once_confirmed):
+    covenant = definition(section(title))
+    assert total(covenant, ENTERED) == WAITS
+    assert total(confirmed(covenant), ENTERED) == once_confirmed
+
+
+@pytest.mark.parametrize(
+    ("table", "doubt"),
+    [
+        (section("Điểm thưởng (riêng sáng kiến tối đa 3 điểm)"), "the sum of the whole content"),
+        (section("Điểm trừ trong các trường hợp sau (riêng hội họp tối đa 3 điểm)"), "the sum of the whole content"),
+        (section("Điểm thưởng (mỗi tiêu chí không quá 3 điểm)", 3), "the sum of the whole content"),
+        (section("Điểm thưởng (5%)"), "is not applied"),
+        (section("Điểm thưởng (tối đa 5%)"), "is not applied"),
+        (section("Điểm thưởng (tối đa 5% tổng số điểm)"), "is not applied"),
+        (section("Điểm thưởng (5 điểm)", 10), "is not applied"),
+        (section("Điểm thưởng (tối đa 5 điểm, mỗi nội dung không quá 3 điểm)"), "is not applied"),
+        (section("Điểm cộng, điểm trừ", second="Vắng họp"), "a bonus or a penalty"),
+    ],
+    ids=range(9),
+)
+def test_entered_points_wait_for_their_cap_or_sign(table, doubt):
+    assert doubt in doubts(table)
+    assert total(definition(table), ENTERED) == WAITS
+
+
+@pytest.mark.parametrize(
+    ("title", "points"),
+    [("Điểm thưởng (tối đa 5 điểm)", ""), ("Điểm thưởng (5 điểm)", ""), ("Điểm thưởng (5%)", 5), ("Điểm thưởng", 5)],
+)
+def test_a_bare_heading_with_its_points_stays_settled(title, points):
+    table = section(title, points)
+    assert (doubts(table), total(definition(table), ENTERED)) == ("", 100 + 5)
+
+
+def test_entered_points_do_not_wait_for_words_that_were_not_understood():
+    table = as_csv([HEAD, ("1", "Sáng kiến", 30, "Tùy mức độ cho từ 10 đến 30 điểm")])
+    assert "not understood" in doubts(table)
+    assert total(definition(table), [20]) == 20
+
+
+def test_entered_points_do_not_wait_for_an_exemption_on_their_heading():
+    table = as_csv([HEAD, ("I", "Tiếp dân (không đánh giá đối với cấp xã)", 30), ("1", "Lịch", 10), ("2", "Sổ", 20)])
+    assert "may not apply" in doubts(table)
+    assert total(definition(table), [10, 15]) == 25
+
+
+@pytest.mark.parametrize(
+    ("words", "is_applied", "points"),
+    [("Trừ tối đa 5 điểm/tiêu chí", False, 60 - 2 * 4), ("Tổng điểm trừ không quá 5 điểm", True, 60 - 5)],
+)
+def test_the_doubt_about_a_cap_beside_a_heading_is_true(words, is_applied, points):
+    table = as_csv([HEAD, ("I", "Nhiệm vụ", 60, words), *PENALTIES])
+    assert ("whole content" in doubts(table), "not applied" in doubts(table)) == (is_applied, not is_applied)
+    assert total(confirmed(definition(table)), [4, 4]) == points
+
+
+def test_a_cap_in_a_top_row_is_said_to_limit_the_whole_table():
+    table = as_csv([HEAD, *PENALTIES, ("3", "Tổng điểm trừ không quá 5 điểm")])
+    assert "the sum of the whole table" in doubts(table)
+    assert total(confirmed(definition(table)), [4, 4]) == 60 - 5
+
+
+def test_an_import_of_an_earlier_release_scores_as_it_did():
+    covenant = definition(section("Điểm thưởng (tối đa 5% tổng số điểm)"))
+    for criterion in covenant["contents"][1]["criteria"]:
+        criterion["review"] = {"open": {"vi": "“tối đa 5% tổng số điểm” chưa được áp dụng", "en": "not applied"}}
+    assert total(covenant, ENTERED) == 100 + 2 * 3
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("title", ["Điểm thưởng (mỗi tiêu chí không quá 3 điểm)", "Điểm thưởng (5%)"])
+def test_dicts_a_folder_the_workbook_and_a_frame_agree(title, tmp_path):
+    covenant = definition(section(title))
+    row = {"unit": "a", **dict(zip(covenant["measures"], ENTERED, strict=True))}
+    book = Workbook.of_table(tmp_path, section(title))
+    folder = tmp_path / "year"
+    folder.mkdir()
+
+    def totals():
+        bloc = cr.load(covenant, registry=CORE)
+        (folder / "covenant.yaml").write_text(bloc.texts["covenant.yaml"], encoding="utf-8")
+        in_frame = or_refusal(lambda: cr.score(bloc, pl.DataFrame([row])).table["total"][0])
+        blocs = [cr.load(source, registry=CORE, reports=[row]) for source in (covenant, folder, book.path)]
+        return [in_frame, *(or_refusal(lambda bloc=bloc: cr.score(bloc)["a"].total) for bloc in blocs)]
+
+    assert totals() == [WAITS] * 4
+    confirmed(covenant)
+    book.confirm("2", "3")
+    assert totals() == [100 + 2 * 3] * 4
+
+
+def test_a_cap_above_that_of_its_criterion_is_doubted():
+    words = "Mỗi báo cáo chậm trừ 1 điểm. Tổng điểm trừ không quá {} điểm. "
+    words += "Mỗi lần vắng họp trừ 2 điểm. Tổng điểm trừ không quá 4 điểm."
+    assert "one part has a cap of 10" in doubts(as_csv([HEAD, ("1", "Kỷ luật", 20, words.format(10))]))
+    assert "one part has a cap" not in doubts(as_csv([HEAD, ("1", "Kỷ luật", 20, words.format(3))]))
