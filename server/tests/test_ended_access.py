@@ -40,3 +40,8 @@ def test_two_restores_after_each_kind_of_ending(installation):
 @pytest.mark.slow
 def test_the_log_of_an_earlier_release_says_what_was_ended(installation):
     assert run(installation, "earlier_release") == "ok\n"
+
+
+@pytest.mark.slow
+def test_the_next_holder_of_a_closed_account_gets_only_the_roles_given_since(installation):
+    assert run(installation, "reopened_account") == "ok\n"

@@ -24,7 +24,7 @@ from covenant_rules_server.environment import write_secret
 from covenant_rules_server.errors import RefusedError
 from covenant_rules_server.models import Event, Invitation, Member, Membership, Revocation, Role, Token, Year, new_key
 from covenant_rules_server.services.acts import Actor
-from covenant_rules_server.state.revocations import GRANTED, Place
+from covenant_rules_server.state.revocations import GRANTED, Place, granted, reopened
 from covenant_rules_server.state.words import words_of
 
 INVITATION_LIFE = timedelta(days=14)
@@ -87,7 +87,11 @@ def grant(actor: Actor, member: Member, year: Year | None, role: str, unit: str 
     """Give an account a role."""
     membership, is_new = Membership.objects.get_or_create(member=member, year=year, role=role, unit=unit)
     if is_new:
-        Revocation.supersede(Place.of(membership.year_id).role(membership), GRANTED)
+        subject = Place.of(membership.year_id).role(membership)
+        if reopening := Revocation.objects.filter(subject=reopened(member)).first():
+            Revocation.record(subject, granted(reopening.successor))
+        else:
+            Revocation.supersede(subject, GRANTED)
         with words_of(year) if year else nullcontext():  # an invitation or a new year comes from no page of the year
             actor.log(year, Event.Kind.GRANT, f"{member.name}: {Role(role).label}", unit)
 
