@@ -25,12 +25,13 @@ def with_decimal_marks(parts):
 
 
 def marked_year(kind="bloc", period="", **settings):
-    """Return a year in which `b` and `c` have marked `a`, and all have handed in."""
+    """Return a year in which `b` and `c` have marked `a`, `a` has marked them, and all have handed in."""
     sample = open_sample(kind, adapt=with_decimal_marks, **settings)
     suffix = f"@{period}" if period else ""
     people = {name: person.at(sample.rounds[period]) for name, person in sample.people.items()}
     people["b"].submit("cross-scores", {f"value:a/mark-b{suffix}": "37,25", f"note:a/mark-b{suffix}": NOTE})
     people["c"].submit("cross-scores", {f"value:a/mark-c{suffix}": "11,75"})
+    people["a"].submit("cross-scores", {f"value:{unit}/mark-a{suffix}": "20" for unit in "bc"})
     for unit in NAMES:
         people[unit].fill(unit, {f"rate{suffix}": "50"}, then="hand-in")
     return sample
@@ -77,15 +78,18 @@ def test_the_marks_show_once_the_other_forms_are_appraised(locks):
     assert {"37,25", "11,75", "54,5"} <= told(people["a"].get("units/a"))
 
 
-def test_the_marks_of_a_month_show_after_its_last_day_for_opinions():
+def test_the_marks_of_a_month_show_with_its_appraisals_and_not_with_its_last_day():
     sample = marked_year("bloc with months", "t1")
     juror, january = sample.people["a"], sample.rounds["t1"]
-    assert told(juror.at(sample.rounds[""]).get("units/a")) == set()  # which lists the total of each month
-
     january.disputes_until = localdate() - timedelta(days=1)
     january.save()
+    assert told(juror.at(sample.rounds[""]).get("units/a")) == set()  # which lists the total of each month
+
+    for unit in "bc":
+        sample.people["appraiser"].fill(unit, then="appraise")
     assert "54,5" in told(juror.get("units/a"))
     assert "37,25" in told(juror.at(january).get("units/a"))
+    assert "Đã lưu 1 mục" in juror.at(sample.rounds["t2"]).submit("cross-scores", {"value:b/mark-a@t2": "9"}).text
 
 
 def test_the_page_of_marks_says_why_it_is_locked_in_place_of_a_button():
@@ -96,4 +100,14 @@ def test_the_page_of_marks_says_why_it_is_locked_in_place_of_a_button():
 
     people["appraiser"].fill("c", then="appraise")
     page = people["a"].get("cross-scores")
-    assert (page.text.count("Đã hết thời gian"), len(page.main.xpath(".//button[@class='main']"))) == (2, 0)
+    assert (page.text.count("Điểm này đã chốt"), len(page.main.xpath(".//button[@class='main']"))) == (2, 0)
+
+
+@pytest.mark.parametrize(
+    ("holder", "role", "is_told"), [("head", "unit:a", True), ("a", "appraiser", True), ("a", "unit:b", False)]
+)
+def test_the_invitation_that_joins_unit_and_office_says_that_it_reads_all_marks(holder, role, is_told):
+    people = open_sample("bloc").people
+    (link,) = people["head"].submit("members", {"role": role}, having="role").secrets().values()
+
+    assert ("xem được mọi điểm chấm chéo" in people[holder].get(link).text) == is_told

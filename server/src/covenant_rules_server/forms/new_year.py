@@ -24,6 +24,7 @@ from covenant_rules_server.forms.uploads import TableFields
 from covenant_rules_server.models import Year
 from covenant_rules_server.services.editions import Draft, dated_title
 from covenant_rules_server.state.rules import load_rules
+from covenant_rules_server.state.uploaded_table import as_uploaded
 
 PROVINCE = "toan-tinh"
 STARTERS = {"nghi-dinh-335": _("Đánh giá công chức theo Nghị định 335"), PROVINCE: _("Xét chung các khối")}
@@ -93,6 +94,8 @@ class TableYearForm(TableFields, NewYearForm):
             identity["title"] = self.cleaned_data["title"]  # without the year, since its papers give its dates
         parts, open_rows = self.read_parts(identity)
         rules = load_rules(parts, {})
+        is_scoring_table = isinstance(parts["covenant"], dict)  # YAML and workbooks give texts
+        uploaded = as_uploaded(rules, open_rows) if is_scoring_table else {}
         if movement:
             rules = rules.replace(covenant=rules.definition("covenant") | movement)
         # Only an imported table took the identity. A YAML file or workbook gets the periods here, if it has none.
@@ -101,7 +104,7 @@ class TableYearForm(TableFields, NewYearForm):
                 message = _("Phong trào có thời gian riêng; muốn chia kỳ, hãy ghi các kỳ trong tệp giao ước.")
                 raise forms.ValidationError({"rhythm": message})
             rules = rules.replace(covenant=rules.definition("covenant") | self.identity(rhythm))
-        return Draft(rules, open_rows)
+        return Draft(rules, open_rows, uploaded=uploaded)
 
     def _movement(self) -> dict[str, Any]:
         """Return the keys that make the covenant a themed movement, if its days were typed."""

@@ -16,9 +16,10 @@ from django.shortcuts import redirect, render
 from django.utils.translation import gettext as _
 
 from covenant_rules_server.forms.accounts import AccountForm, JoinForm, SignInForm, explain_passwords
-from covenant_rules_server.models import Event, Invitation, Member, Membership, Year
+from covenant_rules_server.models import Event, Invitation, Member, Membership, Role, Year
 from covenant_rules_server.services import accounts
 from covenant_rules_server.services.acts import Actor
+from covenant_rules_server.state.permissions import Access
 from covenant_rules_server.state.rounds_due import due_round, year_in_hand
 from covenant_rules_server.state.snapshots import Snapshot
 from covenant_rules_server.views.guards import PERSON, Request, actor, posted
@@ -73,12 +74,22 @@ def invitation(request: HttpRequest, key: str) -> HttpResponse:
     signed_in = request.user.get_username()
     is_other_account = not form and request.POST.get("account", signed_in) != signed_in
     if request.method != "POST" or is_other_account or (form and not form.is_valid()):
-        return render(request, "invitation.html", {"invitation": invited, "role": _role_title(invited), "form": form})
+        context = {"invitation": invited, "role": _role_title(invited), "form": form}
+        context["joins_roles"] = not form and _joins_unit_and_office(request, invited)
+        return render(request, "invitation.html", context)
     member = form.save(commit=False) if form else Member.objects.get(name=request.user.get_username())
     accounts.accept(invited, member)
     if form:  # the account is new, or has a new password
         login(request, member)
     return redirect("home", due_round(invited.year).pk) if invited.year else redirect("years")
+
+
+def _joins_unit_and_office(request: HttpRequest, invited: Invitation) -> bool:
+    """Say whether an invitation would make the signed-in account both a unit and the office of its year."""
+    access = Access.of(request.user, invited.year)
+    if invited.role == Role.UNIT:
+        return access.is_office
+    return invited.role in (Role.HEAD, Role.APPRAISER) and bool(access.units)
 
 
 def _invitation_form(request: HttpRequest, invited: Invitation) -> Any:
