@@ -51,7 +51,7 @@ from covenant_rules._engine.compiled.switches import (
     split_variable_name,
 )
 from covenant_rules._engine.formula.direction import tight_range
-from covenant_rules._engine.formula.interval import End, Interval, maximum, minimum
+from covenant_rules._engine.formula.interval import NOTHING, End, Interval, maximum, minimum
 from covenant_rules._engine.formula.quantity import Quantity, Unit
 from covenant_rules._engine.formula.tree import Calculation, Node, Symbol, subtract, symbols
 from covenant_rules._engine.model.terms import Unknown
@@ -397,17 +397,17 @@ class UnitEvidence:
 
     def _entered_value(self, row: str, amount: str | None = None) -> Interval:
         """Return the points of a *row*, or an *amount* in them. A shared formula also has rows that the unit lacks."""
+        if amount is not None:
+            return Interval.point(self.amount_in(row, amount))
         stated = self.report.stated
-        if amount is None:
-            return Interval.point(stated[row]) if row in stated else _ZERO
-        node, _, period = row.partition("@")
-        if not has_row_for(stated, node, period):
-            return _ZERO
-        return Interval.point(self._amount(row, amount))
+        return Interval.point(stated[row]) if row in stated else _ZERO
 
-    def _amount(self, key: str, name: str) -> Fraction:
-        """Return one amount, such as the `bonus`, in the points that are entered for `ID@PERIOD`."""
+    def amount_in(self, key: str, name: str) -> Fraction:
+        """Return one amount, such as the `bonus`, in the points that are entered for `ID@PERIOD`; 0 without any."""
         if key not in self._amounts:
+            stated = self.report.stated
+            if key not in stated and key.partition("@")[0] not in stated:
+                return NOTHING
             division = division_of(self.shared_covenant, self.participation.stated, key)
             points = self.report.stated[division.row]
             self._amounts[key] = division.amounts(points, self.known_for(division))
