@@ -20,6 +20,7 @@ The package imports `compiled` and the layers below. Only a result that shows it
   earn), bonus, penalty and points. Its `not_applicable` says what an exemption does, or is None if none is allowed.
 - *Entered points* are those that a report states or a meeting agrees, in place of what the figures earn. `stated` has
   the keys of both kinds of row. `entered_points.py` has the rule that divides them into award, bonus and penalty.
+  `lone_points.py` says for which rows the units of a bloc share that work.
 - The class `Node` is a formula. Calls such as `tree.when(condition, then, otherwise)` build one, and compute nothing.
   A *condition* is a formula that is 1 or 0.
 - A measure's variable is its id, with its period if any: `late@q1`. Any other has a *role* and a *key*, such as

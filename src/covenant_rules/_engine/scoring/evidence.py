@@ -12,6 +12,7 @@ from fractions import Fraction
 from functools import cached_property, partial, reduce
 from itertools import product
 from operator import add, neg, pos
+from typing import Any
 
 from attrs import evolve
 
@@ -57,6 +58,7 @@ from covenant_rules._engine.formula.tree import Calculation, Node, Symbol, subtr
 from covenant_rules._engine.model.terms import Unknown
 from covenant_rules._engine.scoring.division import Division, Figures, division_of, number_of
 from covenant_rules._engine.scoring.entered_points import Amounts
+from covenant_rules._engine.scoring.lone_points import lone_rows
 from covenant_rules._engine.scoring.participation import (
     criteria_under,
     has_row_for,
@@ -67,6 +69,8 @@ from covenant_rules._engine.scoring.participation import (
 _ZERO = Interval.of(0, 0)
 SWITCH_ON = Interval.of(1, 1)
 SWITCH_OFF = _ZERO
+
+MAX_SHARED_ANSWERS = 2**16  # for one bloc at one stage
 
 NOT_POSITIVE = Quantity(Unit.NUMBER, high=0, decimals=None)
 
@@ -81,6 +85,7 @@ class BlocEvidence:
 
     Attributes:
         reports, registrations: those of each unit.
+        answers: those that `UnitEvidence.ask` shares among the units, by question, row and number.
     """
 
     def __init__(self, bloc: Bloc, stage: str) -> None:
@@ -89,6 +94,7 @@ class BlocEvidence:
         self.reports: Mapping[str, Report] = bloc.at(stage)
         self.registrations = roster_of(bloc).registrations
         self.aggregates: Aggregates = {}
+        self.answers: dict[tuple[object, str, tuple[int, int]], Any] = {}
         self._memo = Memo()
 
     @cached_property
@@ -395,6 +401,33 @@ class UnitEvidence:
         """Return the unit's values for the figures and other variables under some entered points."""
         return tuple(known_values(division.inputs, self).values())
 
+    def ask[Answer](self, question: Callable[[UnitEvidence, str], Answer], row: str) -> Answer:
+        """Return `question(self, row)`, which may read only the points of that *row* and what lies under them.
+
+        Units that have the same number in a lone row share one answer; see `lone_points.py`.
+        """
+        if row not in self._lone_rows:
+            return question(self, row)
+        answers = self.bloc_evidence.answers
+        cell = (
+            question,
+            row,
+            self.report.stated[row].as_integer_ratio(),
+        )  # a fraction hashes slowly
+        answer: Answer | None = answers.get(cell)
+        if answer is None:
+            answer = question(self, row)
+            if len(answers) < MAX_SHARED_ANSWERS:
+                answers[cell] = answer
+        return answer
+
+    @cached_property
+    def _lone_rows(self) -> frozenset[str]:
+        # A link may narrow a figure that the unit lacks, and filled slots give it a covenant of its own.
+        if self.linked or self.registration.slots:
+            return frozenset()
+        return lone_rows(self.participation, self.report, self.figures)
+
     def _entered_value(self, row: str, amount: str | None = None) -> Interval:
         """Return the points of a *row*, or an *amount* in them. A shared formula also has rows that the unit lacks."""
         if amount is not None:
@@ -408,10 +441,12 @@ class UnitEvidence:
             stated = self.report.stated
             if key not in stated and key.partition("@")[0] not in stated:
                 return NOTHING
-            division = division_of(self.shared_covenant, self.participation.stated, key)
-            points = self.report.stated[division.row]
-            self._amounts[key] = division.amounts(points, self.known_for(division))
+            self._amounts[key] = self.ask(UnitEvidence._divided, key)
         return number_of(getattr(self._amounts[key], name))
+
+    def _divided(self, key: str) -> Amounts:
+        division = division_of(self.shared_covenant, self.participation.stated, key)
+        return division.amounts(self.report.stated[division.row], self.known_for(division))
 
     @cached_property
     def _amounts(self) -> dict[str, Amounts]:
