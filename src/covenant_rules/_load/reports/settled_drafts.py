@@ -12,8 +12,9 @@ from covenant_rules._common.stages import SELF, corrected_stages, stage_key
 from covenant_rules._engine.compiled.bloc import Bloc, Report
 from covenant_rules._engine.compiled.roster import roster_of
 from covenant_rules._engine.scoring.evidence import UnitEvidence, evidence_of
+from covenant_rules._engine.scoring.lone_points import rows_clear_of
 from covenant_rules._engine.scoring.term_blocs import has_points_for_year, report_of_periods
-from covenant_rules._load.reports.covers import POINTS, Key
+from covenant_rules._load.reports.covers import POINTS, Key, rows_over
 from covenant_rules._load.reports.drafts import Draft
 from covenant_rules._load.reports.history import Entries, History, entries_of
 from covenant_rules._load.reports.mergers import check_merged_values
@@ -48,7 +49,10 @@ def settle_drafts(
         if order:
             history = _history_by_order(draft, evidence, order, former_reports.get(draft.unit))
         else:
-            history = _history_of_stages(bloc, draft, by_stage)
+            chain = _chain_of_stages(bloc, draft, by_stage)
+            if _covers_nothing(evidence, chain):
+                continue
+            history = _history_of_stages(bloc, chain)
         if bloc.covenant.jurors and stage_key(draft.stage) != SELF:
             own = (key for key, cell in draft.cells.items() if stage_key(cell.stage) == SELF)
             history = evolve(history, self_scored=frozenset(own))
@@ -100,13 +104,40 @@ def _entries(evidence: UnitEvidence) -> Entries:
     return {**evidence.merged_figures, **entries} if evidence.registration.merged_from else entries
 
 
-def _history_of_stages(
+def _chain_of_stages(
     bloc: Bloc, draft: Draft, by_stage: Mapping[tuple[str, str], Draft]
-) -> History:
+) -> list[Draft]:
+    """Return the unit's drafts that *draft* corrects, the earliest first, and then *draft* itself."""
     earlier = reversed(corrected_stages(draft.stage, bloc.covenant.corrects))
     chain = [by_stage[draft.unit, stage] for stage in earlier if (draft.unit, stage) in by_stage]
+    return [*chain, draft]
+
+
+def _covers_nothing(evidence: UnitEvidence, chain: Sequence[Draft]) -> bool:
+    """Say whether all points are for one criterion in one period, and no draft of the *chain* has anything under them.
+
+    Settling would then change nothing. In doubt the answer is no.
+    """
+    covenant = evidence.shared_covenant
+    # Points may also cover marks that jurors still owe, or the figures of predecessors.
+    if covenant.jurors or evidence.registration.merged_from:
+        return False
+    participation = evidence.participation
+    stated = participation.stated
+    if rows_clear_of(participation.exempt | participation.lapsed, participation) != stated:
+        return False
+    for draft in chain:
+        has_only_leave = all(row.startswith("@") for row in draft.not_applicable)
+        if draft.waivers or draft.invalid or not has_only_leave:
+            return False
+        if not all(stated.isdisjoint(rows_over(covenant, figure)) for figure in draft.values):
+            return False
+    return True
+
+
+def _history_of_stages(bloc: Bloc, chain: Sequence[Draft]) -> History:
     stages = []
-    for each in (*chain, draft):
+    for each in chain:
         agreed = {f"agreed:{row}": each.cells.get(f"agreed:{row}") for row in each.agreed}
         own_keys = [
             key
