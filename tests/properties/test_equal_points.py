@@ -10,6 +10,7 @@ from tests.properties.equal_points import COUNT, HEAD, PERCENT, SORTS, EqualPoin
 from tests.support.shortcuts import shortcuts_off
 
 import covenant_rules as cr
+from covenant_rules._common.semantics import undoing
 from covenant_rules._engine.scoring import evidence
 from covenant_rules._load.reports import consistency, settled_drafts
 
@@ -169,6 +170,13 @@ def test_equal_points_are_checked_and_divided_once_and_not_settled():
         with shortcuts_off():
             cr.score(three_people(8))
         assert (checks.call_count, divisions.call_count, settlings.call_count) == (4, 4, 3)
+
+
+def test_the_replay_of_an_old_record_shares_no_answer():
+    with calls_of(consistency, "limits_of_stated") as checks, undoing(["gap-stays-in-its-period"]):
+        three_people(8)
+
+    assert checks.call_count == 3
 
 
 def test_each_person_is_refused_at_their_own_cell():
