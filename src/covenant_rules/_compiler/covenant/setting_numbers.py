@@ -13,6 +13,7 @@ from fractions import Fraction
 from covenant_rules._common.diagnostics import NumberError
 from covenant_rules._common.semantics import undone
 from covenant_rules._compiler.documents.problems import PathKey, Problems
+from covenant_rules._compiler.structuring import EMPTY_VALUE
 from covenant_rules._engine.formula.computed_numbers import (
     MAX_RATE_DIVISOR,
     RELIABLE_FLOAT_DIGITS,
@@ -42,6 +43,9 @@ def read_setting(
 
     *rounded_as* finds the quantity that a computed number is fitted to. That takes time, and few numbers need it.
     """
+    if not text.strip():
+        problems.add(EMPTY_VALUE, path)
+        return None
     if _is_plain(text, quantity):
         number = _read_plain(text, quantity, path, problems, rounded_as)
     else:

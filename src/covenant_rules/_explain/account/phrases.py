@@ -598,7 +598,8 @@ class Phrases:
             return ""
         part_symbol, whole_symbol = indicator.share
         part, whole = outcome.figures.get(part_symbol), outcome.figures.get(whole_symbol)
-        if part is None or whole is None:
+        # Where one figure fills both of a rule's parameters, "plans out of plans: 18/18" would say nothing.
+        if part is None or whole is None or part_symbol == whole_symbol:
             return ""
         counts = f"{format_number(part, self.language)}/{format_number(whole, self.language)}"
         title = self._computed_title(indicator.result)  # "" if the covenant gives the share none
