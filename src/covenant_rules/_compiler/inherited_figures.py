@@ -6,16 +6,15 @@ program renumbers that criterion, inserts a new `1.2` and passes the old measure
 
 from __future__ import annotations
 
-from collections.abc import Iterable, Iterator, Mapping
+from collections.abc import Iterable, Mapping
 
 from attrs import evolve
 
 from covenant_rules._common.diagnostics import SpecError, diagnostic
 from covenant_rules._common.names import key_text
 from covenant_rules._compiler.covenant.figure_titles import implied_title
-from covenant_rules._compiler.lone_criterion import GROUPS, Declarer
+from covenant_rules._compiler.lone_criterion import Declarer, named_sources
 from covenant_rules._engine.model import covenant as shapes
-from covenant_rules._engine.model.values import python_values
 
 INHERITED_FIGURE = "E280"
 
@@ -41,7 +40,7 @@ def refuse_inherited_figures(
     }
     position = {number: index for index, number in enumerate(by_id)}
     for old_id, old in by_id.items():
-        for name in _figures_named_by(old):
+        for _, name in named_sources(old):
             number = number_by_figure.get(name)
             if number is None or by_id[number].title == old.title:
                 continue
@@ -57,12 +56,3 @@ def refuse_inherited_figures(
                 raise SpecError(
                     diagnostic(INHERITED_FIGURE, node=number, other=old_id, title=title)
                 )
-
-
-def _figures_named_by(item: shapes.Criterion | shapes.Line) -> Iterator[str]:
-    if isinstance(item.from_, Mapping):
-        sources = map(python_values, item.from_.values())
-        yield from (source for source in sources if isinstance(source, str))
-    for group in ("lines", *GROUPS):
-        for line in getattr(item, group, None) or ():
-            yield from _figures_named_by(line)
