@@ -85,6 +85,10 @@ def test_a_form_counts_five_times_with_or_without_registrations(parts):
     assert_counts_as(5 * len(CRITERIA) * len(PERIODS), "/api/v1/questions", body)
 
 
+def test_printed_rows_count_twice():
+    assert_counts_as(2 * 36, "/api/v1/score", {"covenant_object": COVENANT, "rows": ROWS, "language": "vi"})
+
+
 def test_a_source_counts_and_so_do_the_units_taken_from_it():
     source = {"name": "bloc", "record": cr.record(cr.load(COVENANT, reports=ROWS)).decode()}
     links = {"sources": {"bloc": {}}, "units": ["bloc"]}

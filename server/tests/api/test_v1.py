@@ -415,7 +415,7 @@ def test_results_are_what_their_schema_writes_whether_held_or_streamed(make, mon
     held = post("score", make()).content
     monkeypatch.setattr("covenant_rules_server.api.v1_results.MAX_SCORES_HELD", 0)
 
-    assert held.decode() == json.dumps(Results.model_validate_json(held, strict=True).model_dump())
+    assert held.decode() == json.dumps(Results.model_validate_json(held, strict=True).model_dump(exclude_unset=True))
     assert b"".join(post("score", make()).streaming_content) == held
 
 
@@ -442,3 +442,40 @@ def test_a_quarter_is_scored_explained_recorded_and_verified(prefix):
     assert (verified["period"], verified["units"]) == ("q2", scored["units"])
     assert "Quarter 2" in json.dumps(answer("explain", year | {"period": "q2", "unit": "lan"}))
     assert answer("score", year).get("period") is None
+
+
+@pytest.mark.parametrize(
+    ("url", "body", "place"),
+    [
+        ("/api/v1/score", OBJECTS | {"rows": [ROWS[0], {"unit": "xa-b", "rate": "x"}]}, ["rows", 1, "rate"]),
+        (
+            "/api/v1/check",
+            {"covenant_object": OBJECTS["covenant_object"] | {"title": ""}},
+            ["covenant_object", "title"],
+        ),
+        ("/api/v1/score", OBJECTS | {"rows": [ROWS[0], 5]}, ["rows", 1]),
+        ("/api/v1/score", YEAR | {"reports": ["unit,rate\nxa-a,x"]}, []),
+        ("/score", PARTS | {"reports": [{"unit": "xa-b", "rate": "x"}]}, ["reports", 0, "rate"]),
+    ],
+)
+def test_the_place_of_an_error_begins_with_the_field_of_the_request(url, body, place):
+    answer = Client().post(url, body, content_type="application/json").json()
+
+    assert [problem["loc"] for problem in answer if problem["severity"] == "error"] == [place]
+
+
+def test_the_place_of_a_warning_begins_with_the_field_of_the_request():
+    year = {"covenant_object": OBJECTS["covenant_object"], "rows": [ROWS[0] | {"stage": "finall"}], "stage": "finall"}
+
+    assert {warning["loc"][0] for warning in post("score", year).json()["warnings"]} == {"rows"}
+
+
+def test_printed_rows_come_only_with_a_language():
+    plain = post("score", YEAR).json()
+    page = post("score", YEAR | {"language": "vi"}).json()
+
+    assert Results.model_validate(page).model_dump() == page
+    assert page.keys() - plain.keys() == {"columns", "rows", "notes"}
+    assert page.items() >= plain.items()
+    total_at = [column["key"] for column in page["columns"]].index(":total")
+    assert {row["unit"]: row["points"][total_at] for row in page["rows"]}["xa-a"] == "53,33"

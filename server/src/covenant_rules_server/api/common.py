@@ -3,7 +3,9 @@
 from __future__ import annotations
 
 import json
+from collections.abc import Mapping
 from datetime import date
+from functools import partial
 from http import HTTPStatus
 from itertools import islice
 from typing import Annotated, Any
@@ -78,6 +80,7 @@ FEW_ERRORS = WrapValidator(_in_portions)
 # PHP writes an empty object as `[]`.
 Values = Annotated[dict[str, Any], BeforeValidator(lambda value: {} if value == [] else value)]
 Rows = Annotated[list[Values], FEW_ERRORS]
+Location = tuple[str | int, ...]
 
 
 class FewUnknownKeys(BaseModel):
@@ -117,11 +120,11 @@ class BoundedParser(Parser):
         return json.loads(body)
 
 
-def make_api(description: str = "", **options: Any) -> NinjaAPI:
-    """Return an interface that reports every mistake as the library's diagnostics."""
+def make_api(fields: Mapping[str, str], description: str = "", **options: Any) -> NinjaAPI:
+    """Return an interface that reports every mistake as the library's diagnostics; *fields* are those of `as_json`."""
     description = f"{HOW_TO_CALL} {description}".strip()
     api = NinjaAPI(title="covenant-rules", description=description, default_router=Router(by_alias=True), **options)
-    api.add_exception_handler(cr.CovenantError, _refused)
+    api.add_exception_handler(cr.CovenantError, partial(_refused, fields))
     api.add_exception_handler(AuthenticationError, unauthorised)
     api.add_exception_handler(ValidationError, _misshapen)
     for error in (RawPostDataException, HttpError):
@@ -138,14 +141,15 @@ def open_urls(api: NinjaAPI) -> Any:
     return urls
 
 
-def warnings_of_results(standings: cr.Standings) -> list[dict[str, Any]]:
+def warnings_of_results(standings: cr.Standings, fields: Mapping[str, str]) -> list[dict[str, Any]]:
     """Return the warnings that can affect a result, and those about the awards."""
-    return [*warnings_of(standings.bloc), *(warning.to_dict() for warning in cr.conclude(standings).warnings)]
+    of_awards = [as_json(warning, fields) for warning in cr.conclude(standings).warnings]
+    return [*warnings_of(standings.bloc, fields), *of_awards]
 
 
-def warnings_of(bloc: cr.Bloc) -> list[dict[str, Any]]:
+def warnings_of(bloc: cr.Bloc, fields: Mapping[str, str]) -> list[dict[str, Any]]:
     """Return the warnings that can affect a result."""
-    return [warning.to_dict() for warning in bloc.warnings if warning.affects_results]
+    return [as_json(warning, fields) for warning in bloc.warnings if warning.affects_results]
 
 
 def remarks_of(verification: cr.Verification) -> dict[str, Any]:
@@ -154,8 +158,17 @@ def remarks_of(verification: cr.Verification) -> dict[str, Any]:
     return {"corrections": list(verification.corrections), "warnings": warnings}
 
 
-def _refused(request: HttpRequest, error: Any) -> HttpResponse:
-    return _unprocessable([diagnostic.to_dict() for diagnostic in error.diagnostics])
+def as_json(diagnostic: cr.Diagnostic, fields: Mapping[str, str]) -> dict[str, Any]:
+    """Return a diagnostic whose `loc` begins with the request's field, which *fields* has by argument of `load`."""
+    described = diagnostic.to_dict()
+    if described["loc"]:
+        argument, *keys = described["loc"]
+        described["loc"] = [fields.get(argument, argument), *keys]
+    return described
+
+
+def _refused(fields: Mapping[str, str], request: HttpRequest, error: Any) -> HttpResponse:
+    return _unprocessable([as_json(diagnostic, fields) for diagnostic in error.diagnostics])
 
 
 def unauthorised(request: HttpRequest, error: Any = None) -> HttpResponse:
@@ -169,12 +182,12 @@ def _unreadable(request: HttpRequest, error: Any) -> HttpResponse:
     if isinstance(error.__cause__, cr.CovenantError):  # ninja wraps whatever its parser raises.
         (problem,) = error.__cause__.diagnostics
         return _unprocessable([{**problem.to_dict(), "help": FEWER_ROWS, "file": "request"}])
-    return _unprocessable([_of_request(WRONG_KIND, "", NO_JSON, OBJECT)])
+    return _unprocessable([_of_request(WRONG_KIND, (), NO_JSON, OBJECT)])
 
 
 def _misshapen(request: HttpRequest, error: Any) -> HttpResponse:
     """Answer pydantic's validation errors with one diagnostic for each field."""
-    kinds_by_field: dict[str, list[str]] = {}  # a field that takes two types has an error for each
+    kinds_by_field: dict[Location, list[str]] = {}  # a field that takes two types has an error for each
     for problem in error.errors:
         # A location begins with "body" and the view's argument, as in ("body", "year", "covenant").
         kinds_by_field.setdefault(_field_of(problem["loc"][2:]), []).append(problem["type"])
@@ -190,19 +203,19 @@ def _misshapen(request: HttpRequest, error: Any) -> HttpResponse:
     return _unprocessable(diagnostics)
 
 
-def _field_of(location: tuple[str | int, ...]) -> str:
-    """Return the field of the request that a pydantic location is in: `rows[3]`, `covenant`, or "" for the body."""
+def _field_of(location: Location) -> Location:
+    """Return the field of the request that a pydantic location is in: `("rows", 3)`, `("covenant",)`, or the body."""
     match location:
-        case ("rows", int(row), *_):
-            return f"rows[{row}]"
-        case (field, *_):
-            return str(field)
-    return ""
+        case ("rows", int(), *_):
+            return location[:2]
+    return location[:1]
 
 
-def _of_request(code: str, key: str, found: cr.Text, wanted: cr.Text) -> dict[str, Any]:
+def _of_request(code: str, field: Location, found: cr.Text, wanted: cr.Text) -> dict[str, Any]:
+    key = "".join(f"[{step}]" if isinstance(step, int) else step for step in field)
     values = {"found": found, "wanted": wanted, "known": DESCRIBED, "key": cr.Text.same(key)}
-    return {**cr.Diagnostic(code, values=values).to_dict(), "help": SEE_DOCS, "file": "request", "path": key}
+    place = {"file": "request", "path": key, "loc": list(field)}
+    return {**cr.Diagnostic(code, values=values).to_dict(), "help": SEE_DOCS, **place}
 
 
 def _unprocessable(diagnostics: list[dict[str, Any]]) -> HttpResponse:

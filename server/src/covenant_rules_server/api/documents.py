@@ -29,6 +29,11 @@ class Diagnostic(Schema):
     column: int | None
     length: int | None
     path: str | None = None
+    # An item has no declared type, since generated clients have none for "a string or an integer".
+    loc: list[Any] = Field(
+        default_factory=list,
+        description="The field of the request, then the keys and indices that lead to the value. Empty for a text.",
+    )
 
 
 class Failure(Schema):

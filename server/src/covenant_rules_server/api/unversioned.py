@@ -24,6 +24,7 @@ from covenant_rules_server.api.documents import Account, Diagnostic, Standings
 from covenant_rules_server.api.size_limit import check_record, check_year
 
 Loaded = TypeVar("Loaded")
+FIELDS: dict[str, str] = {}  # those of these requests are named like the arguments of `load`
 
 # What is asked
 
@@ -67,7 +68,7 @@ class Proof(FewUnknownKeys, extra="forbid"):
 
 # What is answered
 
-api = make_api(description="Exact: numbers are text, `986.25` or `25/3`.", parser=BoundedParser())
+api = make_api(FIELDS, description="Exact: numbers are text, `986.25` or `25/3`.", parser=BoundedParser())
 
 # As released: generated clients take every declared error for a list, and stop compiling if one is not.
 FAILURES: dict[int, Any] = {422: list[Diagnostic]}
@@ -84,7 +85,7 @@ def score(request: HttpRequest, year: Year) -> HttpResponse:
     """Score every unit and rank them."""
     standings = cr.score(year.read(cr.load), stage=year.stage, period=year.period)
     answer = standings.to_dict()
-    if warnings := warnings_of_results(standings):
+    if warnings := warnings_of_results(standings, FIELDS):
         answer["warnings"] = warnings
     return JsonResponse(answer)
 

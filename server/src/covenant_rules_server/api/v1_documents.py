@@ -74,6 +74,11 @@ class BlocYear(FewUnknownKeys):
     rows: Rows = Field(
         default_factory=list, description="Instead of `reports`: an object for each row, with its columns as keys."
     )
+    language: Literal["vi", "en"] | None = Field(
+        None,
+        description="The language of `rows` in the answer. Without it, results and an account have none, and a form"
+        " has `vi`.",
+    )
 
 
 class UnitOfYear(BlocYear):
@@ -83,9 +88,6 @@ class UnitOfYear(BlocYear):
 
     unit: Annotated[str, BeforeValidator(_key_as_text)] = Field(description="The id of the unit.")
     notes: bool = Field(default_factory=bool, strict=True, description="Whether to give the note on each figure.")
-    language: Literal["vi", "en"] | None = Field(
-        None, description="The language of `rows` in the answer. Without it, an account has none, and a form has `vi`."
-    )
 
 
 class Decision(BlocYear):
@@ -182,6 +184,29 @@ class Receipt(BaseModel):
     rules: list[RuleFingerprint]
 
 
+class PrintedColumn(BaseModel):
+    """A column of points in the tables that papers print."""
+
+    key: str = Field(description="An id, a period such as `@q1`, or a key such as `:total` or `1:rounding`.")
+    kind: str = Field(description="`content`, `subtotal`, `criterion`, `step`, `total`, `included` or `period`.")
+    content: str | None = Field(description="The content in whose table it stands; null for the ranking and periods.")
+    title: str
+    standard: str | None
+
+
+class PrintedRow(BaseModel):
+    """A unit in those tables. Its texts are for printing, and not for computing."""
+
+    unit: str
+    title: str
+    bloc: str | None
+    rank: str
+    class_title: str | None
+    awards: list[str]
+    because: str | None = Field(description="Why the unit has no rank.")
+    points: list[str] = Field(description="Its cells, in the order of `columns`.")
+
+
 class Results(BaseModel):
     """The results of a bloc, best first, and the warnings that can affect them."""
 
@@ -193,6 +218,9 @@ class Results(BaseModel):
     units: list[UnitResult]
     warnings: list[Diagnostic]
     receipt: Receipt
+    columns: list[PrintedColumn] = Field(default_factory=list, description="Only if the request names a `language`.")
+    rows: list[PrintedRow] = Field(default_factory=list, description="Likewise: the units in the order to print.")
+    notes: list[str] = Field(default_factory=list, description="Likewise: what to print under the table.")
 
 
 class VerifiedResults(Results):

@@ -41,15 +41,16 @@ def _number(text: str) -> Decimal | str:
     return number
 
 
-def load_year(year: BlocYear) -> cr.Bloc:
+def load_year(year: BlocYear, *, is_printed: bool = False) -> cr.Bloc:
     """Return the loaded bloc-year of a request."""
-    return cr.load(**load_arguments(year))
+    return cr.load(**load_arguments(year, is_printed=is_printed))
 
 
-def load_arguments(year: BlocYear) -> dict[str, Any]:
+def load_arguments(year: BlocYear, *, is_printed: bool = False) -> dict[str, Any]:
     """Return the arguments of `load` or `check`, or refuse a year that is too large.
 
-    No argument is a `str`, which the library would open as a path.
+    No argument is a `str`, which the library would open as a path. *is_printed* says that the answer will have the
+    printed rows of all units.
     """
     parts = {name: _part(year, name, plain_name) for name, plain_name in PLAIN_FIELDS.items()}
     covenant = parts.pop("covenant")
@@ -57,7 +58,7 @@ def load_arguments(year: BlocYear) -> dict[str, Any]:
         raise ValidationError([{"loc": ("body", "year", "covenant"), "type": "missing"}])
     sources = {source.name: source.record for source in year.sources}
     arguments = {"path": covenant, "sources": sources, **parts}
-    check_year(arguments, makes_record=isinstance(year, Decision))
+    check_year(arguments, makes_record=isinstance(year, Decision), is_printed=is_printed)
     return arguments
 
 

@@ -10,6 +10,7 @@ from functools import lru_cache
 from typing import Any
 
 import covenant_rules as cr
+from covenant_rules.types import Language
 from django.http import HttpResponse, StreamingHttpResponse
 from django.http.response import HttpResponseBase
 
@@ -21,22 +22,35 @@ CONTENT_TYPE = "application/json; charset=utf-8"
 # Each score takes 600 bytes of an answer, so one with more scores is written piece by piece.
 MAX_SCORES_HELD = 10_000
 SHARED_TEXTS = 4_096
+PRINTED_KEYS = ("columns", "rows", "notes")
 
 
-def results_response(standings: cr.Standings, schema: type[documents.Results], remarks: Json) -> HttpResponseBase:
-    """Answer with the results and *remarks* as JSON, streamed if it is long.
+def results_response(
+    standings: cr.Standings, schema: type[documents.Results], remarks: Json, language: Language | None = None
+) -> HttpResponseBase:
+    """Answer with the results and *remarks* as JSON, streamed if it is long; with a *language*, also as printed.
 
     Only the envelope goes through *schema*. Its models would cost far more than scoring does, so each unit is
     written as text, and put into the envelope's empty list of units.
     """
-    document = standings.to_dict()
+    document = standings.to_dict(language)
+    printed = {key: document.pop(key) for key in PRINTED_KEYS if key in document}
+    if printed:
+        printed["rows"] = [_printed_row(row) for row in printed["rows"]]
     receipt = document["receipt"]
     rules = [{"id": rule, "fingerprint": fingerprint} for rule, fingerprint in receipt["rules"].items()]
     envelope = schema.model_validate({**document, **remarks, "units": [], "receipt": {**receipt, "rules": rules}})
-    pieces = _pieces(envelope.model_dump(), "units", map(_unit_text, standings, document["units"]))
+    fields = envelope.model_dump(exclude=set(PRINTED_KEYS)) | printed
+    pieces = _pieces(fields, "units", map(_unit_text, standings, document["units"]))
     if len(document["units"]) * len(standings.covenant.nodes) > MAX_SCORES_HELD:
         return StreamingHttpResponse(pieces, content_type=CONTENT_TYPE)
     return HttpResponse(pieces, content_type=CONTENT_TYPE)
+
+
+def _printed_row(row: Json) -> Json:
+    """Return a row as `PrintedRow` describes it. Generated clients cope badly with free keys, and the word `class`."""
+    fields = {**row, "class_title": row["class"], "points": list(row["points"].values())}
+    return {name: fields[name] for name in documents.PrintedRow.model_fields}
 
 
 def _pieces(envelope: Json, name: str, members: Iterable[str]) -> Iterator[str]:
