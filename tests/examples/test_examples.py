@@ -106,16 +106,31 @@ def test_node_scores_rows_over_http(server):
 
 
 @pytest.fixture(scope="module")
-def post_form():
+def service():
     testclient = pytest.importorskip("fastapi.testclient")
-    client = testclient.TestClient(runpy.run_path(str(EXAMPLES / "service.py"))["app"])
+    return testclient.TestClient(runpy.run_path(str(EXAMPLES / "service.py"))["app"])
+
+
+@pytest.fixture
+def post_form(service):
     typed = {"unit": "an-binh", "files": "1200", "bonus": "2,5", "penalty": "1"}
-    return lambda changes: client.post("/totals", json=[typed | changes]).json()
+    return lambda changes: service.post("/standings", json=[typed | changes]).json()
+
+
+def test_the_service_previews_a_table_or_gives_each_error_its_field(service):
+    late = {"id": "1.1", "title": "Late", "points": 10, "rule": "core.declining", "with": {"each": "2,5"}}
+    refused = service.post("/preview", json=[late | {"title": "", "with": {"each": "x"}}])
+
+    assert service.post("/preview", json=[late]).json()["rows"][-1]["field"]["key"] == "1.1"
+    assert refused.status_code == 422
+    assert sorted(fault["loc"][5:] for fault in refused.json()["detail"]) == [["title"], ["with", "each"]]
 
 
 def test_the_service_gives_a_good_form_its_total(post_form):
     # 100 × 1,200 / 1,500 + 2.5 − 1
-    assert post_form({}) == {"totals": {"an-binh": "81.50"}, "warnings": []}
+    page = post_form({})
+
+    assert (page["rows"][0]["points"][":total"], page["warnings"]) == ("81.50", [])
 
 
 @pytest.mark.parametrize(
@@ -124,4 +139,4 @@ def test_the_service_gives_a_good_form_its_total(post_form):
 def test_the_service_refuses_a_wrong_form_at_its_field(post_form, field, text):
     (fault,) = post_form({field: text})["detail"]
 
-    assert (fault["row"], fault["field"]) == (0, field)
+    assert fault["loc"] == ["frame", 0, field]
