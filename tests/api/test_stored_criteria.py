@@ -89,6 +89,7 @@ def test_a_rule_may_be_a_function_wherever_dicts_and_objects_mix(listed):
         {(*AT_MARK, "title"): GONE, (*AT_LATE, "with", "each"): GONE},
         {(1, "criteria"): GONE},
         {(*AT_RATE, "points"): "1o"},
+        {(*AT_FILES, "id"): "a b", (*AT_LATE, "with", "each"): "1.200"},
         {(*AT_LATE,): None},
         {(0,): "Tasks"},
     ],
@@ -99,6 +100,12 @@ def test_each_faulty_value_has_an_error_and_no_other_value_has(changes):
 
     assert places_of(table) == {("covenant", "contents", *path) for path in changes}
     assert table == before
+
+
+def test_errors_come_in_the_order_of_their_rows():
+    paths = [(*AT_FILES, "with", "target"), (*AT_LATE, "points"), (*AT_LATE, "with", "each"), (*AT_MARK, "points")]
+
+    assert [error.loc[2:] for error in errors_of(edited(TABLE, dict.fromkeys(paths, "x")))] == paths
 
 
 def test_a_faulty_title_hides_no_missing_below():
