@@ -126,15 +126,16 @@ def test_the_service_previews_a_table_or_gives_each_error_its_field(service):
     assert sorted(fault["loc"][5:] for fault in refused.json()["detail"]) == [["title"], ["with", "each"]]
 
 
-def test_the_service_gives_a_good_form_its_total(post_form):
+@pytest.mark.parametrize("changes", [{}, {"files": "1.200"}, {"files": "1.200", "bonus": "2.5"}])
+def test_the_service_gives_a_good_form_its_total(post_form, changes):
     # 100 × 1,200 / 1,500 + 2.5 − 1
-    page = post_form({})
+    page = post_form(changes)
 
     assert (page["rows"][0]["points"][":total"], page["warnings"]) == ("81.50", [])
 
 
 @pytest.mark.parametrize(
-    ("field", "text"), [("files", "1.200"), ("bonus", "2,2"), ("bonus", "6"), ("agreed:files", "99")]
+    ("field", "text"), [("files", "1,5"), ("bonus", "2,2"), ("bonus", "6"), ("agreed:files", "99")]
 )
 def test_the_service_refuses_a_wrong_form_at_its_field(post_form, field, text):
     (fault,) = post_form({field: text})["detail"]

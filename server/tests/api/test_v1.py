@@ -465,9 +465,10 @@ def test_the_place_of_an_error_begins_with_the_field_of_the_request(url, body, p
 
 
 def test_the_place_of_a_warning_begins_with_the_field_of_the_request():
-    year = {"covenant_object": OBJECTS["covenant_object"], "rows": [ROWS[0] | {"stage": "finall"}], "stage": "finall"}
+    files = {"id": "files", "title": "Files", "points": 10, "rule": "core.achievement", "with": {"target": 1500}}
+    year = {"covenant_object": model.to_dict(cr.covenant_of("C", [files])), "rows": [{"unit": "an", "files": 1.2}]}
 
-    assert {warning["loc"][0] for warning in post("score", year).json()["warnings"]} == {"rows"}
+    assert [warning["loc"] for warning in post("score", year).json()["warnings"]] == [["rows", 0, "files"]]
 
 
 def test_printed_rows_come_only_with_a_language():

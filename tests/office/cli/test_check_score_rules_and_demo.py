@@ -167,7 +167,7 @@ def test_check_as_json(folder, capsys):
     out, err = capsys.readouterr()
     (found,) = json.loads(out)
     assert err == ""
-    assert set(found) == {"code", "severity", "message", "help", "file", "line", "column", "length"}
+    assert set(found) == {"code", "severity", "message", "help", "file", "line", "column", "length", "loc"}
     assert (found["code"], found["severity"], found["length"]) == ("E204", "error", len("core.declinng"))
     assert found["message"]["vi"] != found["message"]["en"]
 
