@@ -846,3 +846,46 @@ def test_a_row_that_release_0_25_called_settled_is_confirmed_and_gives_its_forme
     head.press("Lưu", "Áp dụng", "Bảng chung", "Tổng kết", "Công bố kết quả").see("Kết quả đã công bố").see(
         "20,00"
     ).see("29,00")
+
+
+def cross_scored_bloc(enter, installation):
+    """Return the head of three units whose row 2.1 is cross-scored, and the units' invitations."""
+    head = enter(installation().start().first_run_link(), "thu-ky").press("Mở khối đầu tiên từ bảng điểm")
+    head.write("Tên khối", "Khối 1").write("Năm", "2020").attach("Bảng điểm", "khoi-1.docx", word_table())
+    head.choose("Năm này chấm điểm", "False").press("Đọc bảng điểm", "Thêm đơn vị")
+    head.write("Tên các đơn vị", "Sở A\nSở B").press("Lưu", "2.1 Phát động phong trào")
+    head.choose("Cách tính điểm", "Các đơn vị chấm chéo, lấy trung bình").press("Lưu")
+    return head, head.invite()
+
+
+def test_two_clerks_on_one_form_and_a_juror_after_a_correction(enter, installation):
+    head, links = cross_scored_bloc(enter, installation)
+    clerk, rival = (enter(link, f"so-{letter}") for link, letter in zip(links, "ab", strict=True))
+    clerk.next_thing()
+    clerk.write("Thu ngân sách", "30").write("Cải cách", "20").write("Chế độ", "10").press("Lưu")
+    colleague = second_tab_of(clerk)
+    colleague.write("Thu ngân sách", "38").write("Cải cách", "28").press("Lưu")
+
+    clerk.write("Thu ngân sách", "ba lăm").write("Minh chứng, ghi chú: Cải cách", "theo sổ").press("Lưu")
+    clerk.see("vừa ghi “38”").see("vừa ghi “28”").look("two-clerks")
+    clerk.write("Thu ngân sách", "35").press("Lưu").see("Đã lưu 2 mục")
+    assert [clerk.field(label).input_value() for label in ("Thu ngân sách", "Cải cách")] == ["35", "28"]
+    clerk.hand_in()
+
+    rival.next_thing()
+    rival.write("Thu ngân sách", "40").write("Cải cách", "30").write("Chế độ", "10").hand_in()
+    for juror, mark in ((clerk, "19"), (rival, "7,25")):
+        assert juror.next_thing() == "Chấm chéo cho 1 đơn vị"
+        juror.page.locator(".field > input").fill(mark)
+        juror.press("Lưu")
+    for _form in range(2):
+        head.next_thing()
+        head.press("Lưu và xác nhận đã thẩm định")
+    head.press("Thiết lập", "1.1 Thu ngân sách").write("Điểm chuẩn", "45").press("Lưu", "Áp dụng")
+    head.press("Thiết lập", "2.1 Phát động phong trào").write("Điểm chuẩn", "25").press("Lưu")
+    head.see("từ 20 thành 25, còn 2 điểm chấm chéo của Sở A, Sở B").look("marks-in-a-proposal").press("Áp dụng")
+    head.press("Bảng chung", "Sở B").write("Lý do trả lại", "xem lại").press("Trả lại phiếu")
+
+    clerk.page.reload()
+    clerk.see("Điểm này đã chốt").see("19").look("fixed-marks")
+    expect(clerk.page.locator(".field > input")).to_have_count(0)

@@ -214,8 +214,8 @@ class Drawn:
                 self.publish()
 
 
-def test_no_mark_changes_after_its_juror_has_read_a_rivals(long_sequence):
-    random = Random(long_sequence)
+def test_no_mark_changes_after_its_juror_has_read_a_rivals(act_seed):
+    random = Random(act_seed)
     year = Drawn(random)
     late = random.choice([None, *UNITS])
     for juror in UNITS:

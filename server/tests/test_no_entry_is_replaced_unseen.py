@@ -138,8 +138,8 @@ class Tab:
 
 
 @pytest.mark.parametrize("path", FORMS)
-def test_two_clerks_in_any_order(long_sequence, path):
-    random = Random(long_sequence)
+def test_two_clerks_in_any_order(act_seed, path):
+    random = Random(act_seed)
     numbers = map(str, count(1))
     tabs = [Tab(clerk, path) for clerk in two_clerks()[:2]]
     for _step in range(20):

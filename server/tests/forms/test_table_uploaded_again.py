@@ -169,8 +169,8 @@ def test_retyped_words_outlast_an_upload_in_the_next_year():
     assert office.bloc.total("xa-a") == Fraction("44.5")
 
 
-def test_the_last_table_in_any_order_changes_nothing(long_sequence):
-    random = Random(long_sequence)
+def test_the_last_table_in_any_order_changes_nothing(act_seed):
+    random = Random(act_seed)
     rows = [TASKS, MEETINGS, HOURS, HELP]
     office = Office(*rows, entered=(entered := random.choice([None, None, "on"])))
     for number, edit in zip(random.sample(range(1, 5), 3), random.sample(EDITS, 3), strict=True):

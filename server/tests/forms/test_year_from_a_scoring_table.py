@@ -94,10 +94,8 @@ def test_a_count_of_cases_does_not_become_points_with_a_new_table(secretary):
     (cases,) = Snapshot.of(secretary.bloc.round).rules.bloc.covenant.nodes["2.2"].items[-1].measures
     secretary.fill("phuong-3", {cases: "2"}, "theo sổ")
 
-    page = secretary.submit("setup/upload", {"covenant": upload("moi.docx", word_table(first=[("Giảm nghèo", 10)]))})
-    page = secretary.submit(page)
+    secretary.change("setup/upload", {"covenant": upload("moi.docx", word_table(first=[("Giảm nghèo", 10)]))})
 
-    assert "Xin chọn một mục" in page.text
     assert secretary.verified()["phuong-3"].card.criteria["2.2"].points.exact == 10 - 2 * 1.5
 
 

@@ -178,7 +178,7 @@ def test_an_upload_lists_the_settled_rows_that_it_opens_again(database):
     head.open_year("Cụm", covenant=upload("bang.csv", table))
     head.change("setup/open-rows", {"row-0": "on"})
 
-    page = head.submit("setup/upload", {"covenant": upload("bang.csv", table)})
+    page = head.submit("setup/upload", {"covenant": upload("bang.csv", table.replace("tình hình", "mức độ"))})
     assert page.url.endswith("/changes")
     assert "Dự họp: — → dòng chưa rõ" in page.text
 
