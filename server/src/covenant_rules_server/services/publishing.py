@@ -92,11 +92,19 @@ def audiences(year: Year) -> list[Audience]:
 
 
 def set_audience(actor: Actor, publication: Publication, audience: Audience) -> None:
-    """Show a publication to others, or withdraw it. Its record stays, since later ones continue it."""
-    year = publication.round.year
-    with writing(year):
-        Publication.objects.filter(pk=publication.pk).update(audience=audience)
-        actor.log(year, Event.Kind.AUDIENCE, f"{publication.round} (#{publication.pk}): {audience.label}")
+    """Show a publication to others, or withdraw it. Its record stays, since later ones continue it.
+
+    A withdrawal takes the earlier publications of the round with it, or one that was replaced would be in force again.
+    """
+    round_ = publication.round
+    with writing(round_.year):
+        numbers = [publication.pk]
+        if audience == Audience.WITHDRAWN:
+            earlier = Publication.objects.filter(round=round_, pk__lt=publication.pk).exclude(audience=audience)
+            numbers += earlier.values_list("pk", flat=True)
+        Publication.objects.filter(pk__in=numbers).update(audience=audience)
+        listed = ", ".join(f"#{number}" for number in numbers)
+        actor.log(round_.year, Event.Kind.AUDIENCE, f"{round_} ({listed}): {audience.label}")
 
 
 def keep_among_members(actor: Actor, year: Year) -> None:
