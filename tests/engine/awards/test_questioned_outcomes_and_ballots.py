@@ -317,12 +317,12 @@ def decided_class(class_, *, vetoed="poor", violations="violations: []", heads="
     return f"{CLASSES}{rules}vetoed: {vetoed}\nfacts: {{{decision}, {violations}, {groups}}}"
 
 
-# Each has the policy, and whether W681 is a warning, only advice of `check`, or not given.
+# Each has the policy, and the class that the rules give in place of the decided one.
 DECIDED_CLASSES = {
     "a settled tie": (decided_class("best"), None),
-    "a condition that is no longer met": (decided_class("best", heads="a"), "warning"),
+    "a condition that is no longer met": (decided_class("best", heads="a"), "Good"),
     "the class that the veto gives": (decided_class("poor", violations=FAULT), None),
-    "a lower class than the points give": (decided_class("poor", heads="b"), "advice"),
+    "a lower class than the points give": (decided_class("poor", heads="b"), "Best"),
     "force majeure": (decided_class("good", violations=FAULT, flooded="a", rules=FORCE_MAJEURE), None),
 }
 
@@ -339,7 +339,7 @@ def test_a_decided_class_over_a_veto_is_refused(vetoed, tmp_path):
 
 
 @pytest.mark.parametrize("name", DECIDED_CLASSES)
-def test_a_decided_class_is_questioned_where_it_hides_a_condition(name, tmp_path):
+def test_a_decided_class_is_questioned_where_the_rules_give_another(name, tmp_path):
     policy, expected = DECIDED_CLASSES[name]
     folder = write_year(tmp_path, policy)
     conclusions = cr.conclude(cr.score(cr.load(folder)))
@@ -348,6 +348,7 @@ def test_a_decided_class_is_questioned_where_it_hides_a_condition(name, tmp_path
     warnings = [warning.message("en") for warning in conclusions.warnings]
 
     assert conclusions.classes["a"] == conclusions.policy.year.decided[0].class_
-    assert of_check == {"warning": [True], "advice": [False], None: []}[expected]
-    told = "Xã A keeps the decided class “Best”, in spite of an unmet condition of that class"
-    assert warnings == ([told] if expected == "warning" else [])
+    assert of_check == ([True] if expected else [])
+    decided = conclusions.classes["a"].title()
+    told = f"Xã A has the decided class “{decided}”, although the rules give “{expected}”"
+    assert warnings == ([told] if expected else [])
