@@ -7,7 +7,7 @@ A unit's values are written by line or by criterion: `{"1.2": {"target": 90}}`.
 from __future__ import annotations
 
 from collections import defaultdict
-from collections.abc import Callable, Mapping
+from collections.abc import Callable, Mapping, Sequence
 from fractions import Fraction
 from typing import Any
 
@@ -137,6 +137,14 @@ def written_value(rules: Rules, written: Mapping[str, Any], targets: list[Target
             if target.setting in (written.get(name) or {}):
                 return written[name][target.setting]
     return None
+
+
+def set_value(rules: Rules, written: dict[str, Any], targets: Sequence[Target], value: Any) -> None:
+    """Change the value of one field in what a unit has *written*; None removes it."""
+    if written_value(rules, written, list(targets)) != value:
+        _take_value(rules, written, list(targets))
+        for target in targets if value is not None else ():
+            written.setdefault(target.line, {})[target.setting] = value
 
 
 def _take_value(rules: Rules, written: dict[str, Any], targets: list[Target]) -> Any:
