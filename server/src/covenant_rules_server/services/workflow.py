@@ -11,13 +11,15 @@ from django.utils.timezone import localdate
 from django.utils.translation import gettext as _
 
 from covenant_rules_server.errors import RefusedError
-from covenant_rules_server.models import Figure, Round, Signature
+from covenant_rules_server.models import Figure, Round, Sheet, Signature
 from covenant_rules_server.services import editions
 from covenant_rules_server.services.acts import Actor, writing
 from covenant_rules_server.state.answers import SELF
 from covenant_rules_server.state.approvals import dump_total, total_of
+from covenant_rules_server.state.effects import put_off
 from covenant_rules_server.state.permissions import FormRights
 from covenant_rules_server.state.progress import Progress, Status, progress_of, progress_of_all
+from covenant_rules_server.state.renames import Renames
 from covenant_rules_server.state.snapshots import Snapshot, Version
 from covenant_rules_server.state.targets import targets_problem
 from covenant_rules_server.state.typed_targets import with_targets
@@ -92,8 +94,11 @@ def take_back(actor: Actor, round_: Round, unit: str, kind: str, reason: str, *,
     with writing(round_.year):
         now = Snapshot.of(round_)
         progress = progress_of(now, unit)
-        if progress.is_closed and not as_head:
+        if (progress.is_closed or now.is_past) and not as_head:
             raise RefusedError(_("Phiếu đã được phê duyệt. Muốn sửa, đề nghị Trưởng khối trả lại phiếu."))
+        if now.is_past:
+            _reopen_review(actor, now, unit, kind, reason)
+            return
         if progress.is_closed or progress.status != Status.DRAFT:
             _sign(actor, now, unit, kind, reason)
             return
@@ -103,6 +108,14 @@ def take_back(actor: Actor, round_: Round, unit: str, kind: str, reason: str, *,
             raise RefusedError(_("Phiếu này chưa nộp nên không trả lại được."))
         if reason not in earlier.reason:
             _sign(actor, now, unit, Signature.Kind.SEND_BACK, f"{earlier.reason}; {reason}")
+
+
+def _reopen_review(actor: Actor, past: Snapshot, unit: str, kind: str, reason: str) -> None:
+    """Take a form of a published review back, which brings the whole round under the edition in force."""
+    latest = Snapshot.latest(past.round)
+    sheet = Sheet.objects.get(pk=latest.version.sheet)
+    editions._apply_effects(put_off(past, latest.rules, Renames()), sheet, actor.stamp())  # noqa: SLF001
+    _sign(actor, Snapshot.latest(past.round), past.stored_unit(unit), kind, reason)
 
 
 def _figures_since(now: Snapshot, unit: str, seen: Version) -> list[int]:

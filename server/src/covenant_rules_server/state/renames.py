@@ -8,6 +8,7 @@ from __future__ import annotations
 
 from collections import defaultdict
 from collections.abc import Container, Iterator, Mapping
+from functools import cached_property
 from typing import Any
 
 import covenant_rules as cr
@@ -59,6 +60,44 @@ class Renames:
             return {self.key(key): answer for key, answer in stage.items() if not self.key(key).startswith(RETIRED)}
 
         return Answers(self.unit(answers.unit), renamed(answers.own), renamed(answers.decided))
+
+
+@frozen(eq=False)
+class LaterRenames:
+    """The renames of the editions after some earlier one, in their order. Acts are *stored* under the latest ids."""
+
+    steps: tuple[Renames, ...] = ()
+
+    @cached_property
+    def _undoings(self) -> list[Renames]:
+        return [step.inverse() for step in reversed(self.steps)]
+
+    def stored_unit(self, unit: str) -> str:
+        """Return the id under which the acts of a unit of the earlier edition are stored."""
+        for step in self.steps:
+            unit = step.unit(unit)
+        return unit
+
+    def stored_key(self, key: str) -> str:
+        """Return the key under which a figure of the earlier edition is stored."""
+        for step in self.steps:
+            key = step.key(key)
+        return key
+
+    def earlier_unit(self, unit: str) -> str:
+        """Return the id that the unit of a stored act had in the earlier edition."""
+        for undoing in self._undoings:
+            unit = undoing.unit(unit)
+        return unit
+
+    def earlier_key(self, key: str) -> str:
+        """Return the key that a stored figure had in the earlier edition."""
+        for undoing in self._undoings:
+            key = undoing.key(key)
+        return key
+
+
+NO_RENAMES = LaterRenames()
 
 
 @frozen

@@ -1,0 +1,25 @@
+"""A published mid-year review keeps the edition under which it was published, until the head corrects it.
+
+It counts for nothing later, so a new edition clears none of its figures and revokes none of its approvals. Once the
+head sends one of its forms back, it is under the edition in force again, with all the effects that were put off.
+"""
+
+from __future__ import annotations
+
+from datetime import datetime
+
+from covenant_rules_server.models import Figure, Publication, Round, Signature
+
+
+def published_since(round_: Round) -> datetime | None:
+    """Return when a mid-year review was published, if nobody has entered or signed anything in it since.
+
+    Publishing the same again changes nothing, and neither does a withdrawal.
+    """
+    if round_.kind != Round.Kind.MIDYEAR:
+        return None
+    times = list(Publication.objects.filter(round=round_).values_list("at", flat=True))
+    for table in (Signature, Figure) if times else ():
+        if last_act := table.objects.filter(round=round_).values_list("at", flat=True).last():
+            times = [time for time in times if time >= last_act]
+    return min(times, default=None)
