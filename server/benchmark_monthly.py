@@ -1,13 +1,17 @@
-"""Processor time of each page of a monthly year under Decree 335, with 300 people and posts.
+"""Processor time of each page of a monthly year under Decree 335, with 300 people, posts and decisions.
 
-    python server/benchmark_monthly.py [--people NUMBER]
+    python server/benchmark_monthly.py [--people NUMBER] [--calls]
 
 The server runs in this process, on SQLite. A page is timed as it first opens after the step before it, and again.
+With `--calls`, thousands of function calls under cProfile stand in place of the seconds.
 """
 
+import cProfile
+import pstats
 import random
 import re
 import shutil
+import sys
 import time
 from argparse import ArgumentParser
 from collections.abc import Callable
@@ -23,6 +27,7 @@ import covenant_rules as cr
 from covenant_rules_server.environment import configure
 
 STAFF_OF_LEADER = 14
+ONE_IN = 10  # of the people has agreed points
 MONTHS = [f"t{number}" for number in range(1, 13)]
 COMMON_POINTS = {f"1.{number}": 5 if number <= 2 else 2.5 for number in range(1, 11)}  # noqa: PLR2004
 
@@ -39,23 +44,36 @@ def write_year(folder: Path, size: int) -> None:
     links = {"sources": {"cap-duoi": {"path": ".", "match": staff}}, "figures": {"failing": failing}}
     (folder / "links.yaml").write_text(dumps(links))
     classes = [{"id": "a", "title": "A", "points": ">= 90"}, {"id": "b", "title": "B", "points": "< 90"}]
-    awards = {"covenant": "nghi-dinh-335", "compare": "rounded", "classes": classes, "periods": [{"classes": classes}]}
+    awards: dict[str, Any] = {
+        "covenant": "nghi-dinh-335",
+        "compare": "rounded",
+        "classes": classes,
+        "periods": [{"classes": classes}],
+    }
+    decision = {"unit": "p2", "class": "b", "authority": "Hội nghị", "because": "biểu quyết"}
+    awards["facts"] = {"decided": [decision, decision | {"period": "t1"}]}
     (folder / "awards.yaml").write_text(dumps(awards))
     chance = random.Random(1)
-    rows = ["unit,measure,value"]
-    for name in people:
+    rows = ["unit,measure,value,note"]
+    for place, name in enumerate(people):
+        if place % ONE_IN == 0:  # a meeting agreed on one of its rows, in January or in February
+            rows.append(f"{name},agreed:1.1@{MONTHS[place // ONE_IN % 2]},4,họp cơ quan")
         for month in MONTHS:
             values: dict[str, Any] = {key: most - chance.randrange(3) / 4 for key, most in COMMON_POINTS.items()}
             done = chance.randint(16, 20)
             sums = {"assigned": 20, "done": done, "undone": 20 - done, "good": done, "timely": done - 1}
             values |= {f"work.{key}": count for key, count in sums.items()}
             values |= {"organised": "có", "united": "có"} if name in staff else {}
-            rows += [f"{name},{key}@{month},{value}" for key, value in values.items()]
+            rows += [f"{name},{key}@{month},{value}," for key, value in values.items()]
     (folder / "reports.csv").write_text("\n".join(rows), "utf-8")
 
 
 def timed(work: Callable[[], Any]) -> tuple[float, Any]:
-    """Return the processor seconds of *work*, and its result."""
+    """Return the processor seconds of *work*, or its thousands of calls, and its result."""
+    if "--calls" in sys.argv:
+        profile = cProfile.Profile()
+        result = profile.runcall(work)
+        return pstats.Stats(profile).total_calls / 1000, result  # type: ignore[attr-defined]
     start = time.process_time()
     result = work()
     return time.process_time() - start, result
@@ -135,6 +153,7 @@ def main() -> None:
     """Print the table."""
     parser = ArgumentParser(description=__doc__)
     parser.add_argument("--people", type=int, default=300)
+    parser.add_argument("--calls", action="store_true")
     size = parser.parse_args().people
     with TemporaryDirectory() as data, TemporaryDirectory() as folder:
         configure(Path(data), None)
