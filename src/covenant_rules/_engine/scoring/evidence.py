@@ -409,11 +409,8 @@ class UnitEvidence:
         if row not in self._lone_rows:
             return question(self, row)
         answers = self.bloc_evidence.answers
-        cell = (
-            question,
-            row,
-            self.report.stated[row].as_integer_ratio(),
-        )  # a fraction hashes slowly
+        # A fraction hashes slowly, and a pair of integers does not.
+        cell = (question, row, self.report.stated[row].as_integer_ratio())
         answer: Answer | None = answers.get(cell)
         if answer is None:
             answer = question(self, row)
