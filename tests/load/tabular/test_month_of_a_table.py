@@ -97,6 +97,8 @@ def test_a_worksheet_or_a_label_may_lack_the_tone_of_its_month(tmp_path, name):
         "BẢNG ĐIỂM NĂM HỌC 2025-2026",
         "DANH SÁCH CÁN BỘ TUYỂN DỤNG NĂM 2025",
         "KẾT QUẢ SO VỚI NĂM 2025",
+        "KẾT QUẢ THÁNG 2/2026 ĐẾN 3/2026",
+        "KẾT QUẢ THÁNG 2/2026 - 3/2026",
     ],
 )
 def test_a_line_that_is_about_something_else_gives_no_month_and_does_no_harm(tmp_path, line):
@@ -124,6 +126,14 @@ def test_a_line_that_is_about_something_else_gives_no_month_and_does_no_harm(tmp
         "Phòng: Tuyển dụng - Tháng: 3/2026",
         "Báo cáo tuyển dụng: 03/2026",
         "Kết quả hồ sơ: 03/2026",
+        "Phòng: Tuyển dụng - Kỳ đánh giá: 03/2026",
+        "Tổ tuyển dụng - Tháng: 3/2026",
+        "BẢNG ĐIỂM THÁNG 3/2026 PHÒNG KẾ TOÁN",
+        "BẢNG ĐIỂM THÁNG 3/2026 - 10A1",
+        "BẢNG ĐIỂM THÁNG 3/2026 NĂM HỌC 2025-2026",
+        "BẢNG ĐIỂM THÁNG 3 - HỌC KỲ II NĂM HỌC 2025-2026",
+        "BẢNG ĐIỂM THÁNG 3 - THEO QUY CHẾ NĂM 2025",
+        "BẢNG ĐIỂM THÁNG 3 (mẫu năm 2025)",
     ],
 )
 def test_a_line_gives_its_month_and_contradicts_a_copied_worksheet(tmp_path, line):
@@ -136,6 +146,46 @@ def test_a_column_of_periods_overrules_a_line_that_is_taken_for_one(tmp_path, li
     lines = [line, "BẢNG TỔNG HỢP ĐIỂM THÁNG 3 NĂM 2026"]
     assert "“Kỳ”" in refusal(workbook(tmp_path, [*lines, HEADER, MARK])).help("en")
     assert marks(workbook(tmp_path, [*lines, *table({"Kỳ": "Tháng 3", "Điểm": 80})])) == MARCH
+
+
+@pytest.mark.parametrize(
+    "ending", ["- HỌC KỲ II NĂM HỌC 2024-2025", "- PHÒNG KẾ TOÁN NĂM 2025", "(NĂM HỌC 2024-2025)", "NĂM HỌC 2024/2025"]
+)
+def test_a_year_further_on_in_the_title_counts(tmp_path, ending):
+    assert refusal(workbook(tmp_path, [f"BẢNG ĐIỂM THÁNG 3 {ending}", HEADER, MARK], sheet="Tháng 3")).code == "E621"
+
+
+@pytest.mark.parametrize("heading", ["Biểu mẫu số 02 - Nghị định 335 năm 2025", "PHỤ LỤC QUY CHẾ THI ĐUA NĂM 2025"])
+def test_the_year_of_a_form_leaves_a_month_that_has_its_own(tmp_path, heading):
+    assert marks(workbook(tmp_path, [heading, "BẢNG ĐIỂM THÁNG 3/2026", HEADER, MARK])) == MARCH
+
+
+@pytest.mark.parametrize(("name", "column"), [("Tháng 1", {}), ("T01.2026", {}), ("bang", {"Kỳ": "Tháng 1"})])
+def test_last_december_is_skipped_wherever_january_is_named(tmp_path, name, column):
+    rows = table(column | {"Điểm tháng 12": 60, "Điểm": 80})
+    assert marks(workbook(tmp_path, rows, name=name)) == {"t1": 80}
+
+
+@pytest.mark.parametrize(
+    ("ending", "is_read"),
+    [
+        ("NĂM HỌC 2026-2027", True),
+        ("- HỌC KỲ I", True),
+        ("NĂM HỌC 2025-2026", False),
+        ("- HỌC KỲ II", False),
+        ("CỦA THÁNG 10", False),
+    ],
+)
+def test_a_week_of_another_year_term_or_month_is_not_the_covenants(tmp_path, ending, is_read):
+    weeks = [
+        m.Period(f"w{n}", f"Tuần {n}", valid=m.Dates(date(2026, 9, 7 * n), date(2026, 9, 7 * n + 6))) for n in (1, 2)
+    ]
+    path = workbook(tmp_path, [f"BẢNG ĐIỂM TUẦN 2 {ending}", HEADER, MARK])
+
+    if is_read:
+        assert marks(path, weeks) == {"w2": 80}
+    else:
+        assert refusal(path, weeks).code == "E618"
 
 
 def test_last_months_mark_may_stand_beside_this_months(tmp_path):

@@ -7,6 +7,7 @@ import re
 from attrs import evolve
 
 from covenant_rules._common.semantics import undone
+from covenant_rules._load.tabular.labels import PERIOD
 from covenant_rules._load.tabular.layout import Figures, Layout
 from covenant_rules._load.tabular.other_months import OWN_MONTH
 from covenant_rules._load.tabular.vocabulary import Vocabulary
@@ -16,15 +17,16 @@ _APART = re.compile(r"(, | [-–] | \()[^()]+\)?$")
 
 
 def without_compared_columns(layout: Layout, caption: Figures, vocabulary: Vocabulary) -> Layout:
-    """Return *layout* with such columns skipped, if a title or the worksheet's name states the table's period.
+    """Return *layout* with such columns skipped, if the table has a period of its own or a column of periods.
 
     In March, that is `Điểm tháng 2` beside a plain `Điểm`. In January, it is also `Điểm tháng 12` before
     `Điểm tháng 1`, since that December is last year's. A table of all months so far loses no column.
     """
-    if not caption.is_period_stated or undone(OWN_MONTH):
+    has_own_period = caption.period or PERIOD in layout.roles
+    if not has_own_period or undone(OWN_MONTH):
         return layout
     period_ids = list(vocabulary.covenant.period_ids)
-    later_periods = period_ids[period_ids.index(caption.period) + 1 :]
+    later_periods = period_ids[period_ids.index(caption.period) + 1 :] if caption.period else []
     column_of = {_meaning(figures): column for column, figures in layout.figures.items()}
     compared = []
     for column, figures in layout.figures.items():
@@ -35,7 +37,8 @@ def without_compared_columns(layout: Layout, caption: Figures, vocabulary: Vocab
         has_plain_column = (unit, measure, "") in column_of
         if period in later_periods:
             stands_before_own = column < column_of.get((unit, measure, caption.period), 0)
-            is_compared = has_plain_column or stands_before_own
+            # A file's name is too weak a witness to overrule a header that names each month.
+            is_compared = has_plain_column or (stands_before_own and caption.is_period_stated)
         else:
             # An earlier period that is set apart is a report for that period, and its figure is not misplaced.
             is_joined = not figures.period and not _is_set_apart(label, vocabulary)

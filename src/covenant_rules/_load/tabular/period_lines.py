@@ -11,6 +11,7 @@ from __future__ import annotations
 
 import re
 from collections.abc import Mapping
+from datetime import date
 from typing import NamedTuple
 
 from covenant_rules._common.language import fold_for_search
@@ -35,11 +36,13 @@ _MENTION = re.compile(
 )
 # `tuần 5` (week), perhaps with its month, and its year or school year.
 _WEEK = re.compile(
-    r"\btuan ?(?:thu )?(?P<week>\d\d?)\b(?:[ ,/–-]+thang ?(?P<month>\d\d?)\b)?"
+    r"\btuan ?(?:thu )?(?P<week>\d\d?)\b(?:[ ,/–-]+thang ?\d\d?\b)?"
     rf"(?:[ ,./–-]+(?:nam (?:hoc:? )?)?{YEAR}(?: ?[–-] ?{YEAR})?)?"
 )
 _MOST_WEEKS_IN_MONTH = 5
-_SCHOOL_YEAR = re.compile(rf"thang (\d\d?)[ ,–-]+nam (?:hoc:? )?({YEAR}) ?[–-] ?({YEAR})")
+_SCHOOL_YEAR = re.compile(rf"\bnam (?:hoc:? )?({YEAR}) ?[/–-] ?({YEAR})")
+_SECOND_TERM = re.compile(r"\b(hoc k[yi] |hk ?)(ii|2)\b")
+_MONTH_ALONE = re.compile(r"thang ?(\d\d?)")
 # A school year opens with the covenant, unless that is a calendar year, perhaps from December, or a second term.
 _OPEN_NO_SCHOOL_YEAR = (12, 1, 2)
 _AUGUST = 8
@@ -69,6 +72,8 @@ _REFERENCE = re.compile(
 # After its month, a title may still say whose table it is: `của Văn phòng` (of the office),
 # `đối với viên chức` (for the staff) or `- Phòng Kế toán`.
 _END_OF_TITLE = re.compile(r"[ .,:]*((cua |doi voi |[–—-] ?[a-z]).+)?")
+# After a month, these begin the other end of a range: `tháng 1/2026 đến 3/2026`.
+_RANGE_GOES_ON = re.compile(r"\W*(den|toi|va|\d\d?)\b")
 _DAY = re.compile(r"\b[0-3]?\d $")  # of `Phường 2 tháng 9`, a ward that is named after that day
 _ONLY_YEAR = re.compile(rf"\W*nam:? ?({YEAR})\W*")
 _YEAR_IN_TITLE = re.compile(rf" nam ({YEAR})\b")
@@ -134,7 +139,7 @@ def _place_behind_label(line: str, vocabulary: Vocabulary) -> Place | None:
     asks_for_period = _PERIOD_LABEL.search(label) or (label == "tuan" and _weeks(vocabulary))
     # In `Phòng: Tuyển dụng - Tháng: 3`, the words of hiring only answer the first label.
     ends_earlier_answer = len(labels) > 1 and _PERIOD_LABEL.fullmatch(label.rpartition(" ")[2])
-    is_own_date = names_own_date(label) and not ends_earlier_answer
+    is_own_date = names_own_date(re.split(r" [–-] ", label)[-1]) and not ends_earlier_answer
     if not is_title and (is_own_date or not asks_for_period):
         return None
 
@@ -166,7 +171,7 @@ def place_of_title(line: str, vocabulary: Vocabulary) -> Place | None:
     words = _REMARK.sub("", text)
     if not pattern.search(fold_for_search(words)):
         words = text.replace("(", "").replace(")", "")
-    bare = fold_for_search(words) if has_week else _with_calendar_year(words, vocabulary)
+    bare = _as_formerly_read(words, vocabulary) if undone(OWN_MONTH) else fold_for_search(words)
     mentions = list(pattern.finditer(bare))
     if len(mentions) != 1:
         return None
@@ -177,15 +182,26 @@ def place_of_title(line: str, vocabulary: Vocabulary) -> Place | None:
     # `An Bình, tháng 2` is the date of signing.
     follows_day = before.rstrip().endswith(",") or _DAY.search(before)
     is_date = follows_day and not has_week and not title_words.search(before)
-    place = _place_of_mention(mention, vocabulary, line)
+    if has_week:
+        place = _place_of_week(mention, vocabulary, line)
+    else:
+        place = place_of_name(_with_its_year(mention, line, vocabulary), vocabulary, line)
     if place is None or is_date or _COMPARISON.search(bare) or _OF_OTHER_TIME.search(before):
         return None
     if _REFERENCE.search(before):
         # In `BẢNG ĐIỂM THEO QUY CHẾ THÁNG 3` (by the rules), the month may be the table's or that of the rules.
         return place._replace(gives_period=False) if begins_as_title else None
     is_title = begins_as_title or words[: mention.start()].isupper() or not before
-    end_of_title = _FORMER_END_OF_TITLE if undone(OWN_MONTH) else _END_OF_TITLE
-    return place._replace(gives_period=is_title and end_of_title.fullmatch(after) is not None)
+    return place._replace(gives_period=is_title and _ends_title(mention, after))
+
+
+def _ends_title(mention: re.Match[str], after: str) -> bool:
+    """Say whether the words *after* a period leave it the table's own. After its year, all but a range do."""
+    if undone(OWN_MONTH):
+        return _FORMER_END_OF_TITLE.fullmatch(after) is not None
+    if re.search(YEAR, mention[0]) and not _RANGE_GOES_ON.match(after):
+        return True
+    return _END_OF_TITLE.fullmatch(_SCHOOL_YEAR.sub("", after).rstrip(" –—-")) is not None
 
 
 def year_of_title(line: str) -> Place | None:
@@ -212,37 +228,68 @@ def _title_words() -> re.Pattern[str]:
     return _FORMER_TITLE if undone(OWN_MONTH) else _TITLE
 
 
-def _with_calendar_year(line: str, vocabulary: Vocabulary) -> str:
-    """Return *line* folded, with the one year of its month: `tháng 1 năm học 2026-2027` (school year) is of 2027."""
+def _with_its_year(mention: re.Match[str], line: str, vocabulary: Vocabulary) -> str:
+    """Return the period that a *line* mentions, with the year that the line gives to a month further on.
+
+    `Tháng 1 - học kỳ I năm học 2026-2027` (school year) is `thang 1/2027`.
+    """
+    month = _MONTH_ALONE.fullmatch(mention[0])
+    if month is None or undone(OWN_MONTH):
+        return mention[0]
+    rest = fold_for_search(line).partition(mention[0])[2]
+    if school_year := _SCHOOL_YEAR.search(rest):
+        is_first_year = int(month[1]) >= _opening_of_school_year(vocabulary)
+        return f"{mention[0]}/{school_year[1 if is_first_year else 2]}"
+    # A year in brackets, or after `theo` (by), may be that of the form or of the rules.
+    after = mention.string[mention.end() :]
+    year = _YEAR_IN_TITLE.search(after)
+    if year is None or _REFERENCE.search(after[: year.start()]):
+        return mention[0]
+    return f"{mention[0]}/{year[1]}"
+
+
+def _opening_of_school_year(vocabulary: Vocabulary) -> int:
+    names = vocabulary.period_names
+    opening = names.months_of(names.periods[0].id)
+    return _AUGUST if opening is None or opening.first in _OPEN_NO_SCHOOL_YEAR else opening.first
+
+
+def _as_formerly_read(line: str, vocabulary: Vocabulary) -> str:
+    """Return *line* folded for the replay of an old record, in which a school year opened with the covenant."""
     names = vocabulary.period_names
     opening = names.months_of(names.periods[0].id)
     bare = fold_for_search(line)
-    match = _FORMER_SCHOOL_YEAR.search(line) if undone(OWN_MONTH) else _SCHOOL_YEAR.search(bare)
+    match = _FORMER_SCHOOL_YEAR.search(line)
     if match is None or opening is None:
         return bare
     month, first_year, second_year = match.groups()
-    is_school_year = opening.first not in _OPEN_NO_SCHOOL_YEAR or undone(OWN_MONTH)
-    first_month = opening.first if is_school_year else _AUGUST
-    year = first_year if int(month) >= first_month else second_year
+    year = first_year if int(month) >= opening.first else second_year
     return bare.replace(fold_for_search(match[0]), f"thang {month}/{year}")
 
 
-def _place_of_mention(mention: re.Match[str], vocabulary: Vocabulary, line: str) -> Place | None:
-    """Return the place of a *line* that mentions a period; None for a week that may be counted within its month.
+def _place_of_week(mention: re.Match[str], vocabulary: Vocabulary, line: str) -> Place | None:
+    """Return the place of a *line* that mentions a week; None if that may be counted within a month or a school term.
 
     `Tuần 2 tháng 3` is the covenant's `Tuần 2` only if that week has days in March.
     """
-    if mention.re is not _WEEK:
-        return place_of_name(mention[0], vocabulary, line)
     number = int(mention["week"])
     week = _weeks(vocabulary).get(number)
-    if mention["month"] and number <= _MOST_WEEKS_IN_MONTH:
-        days = (week.valid.first, week.valid.last) if week else ()
-        if int(mention["month"]) not in [day.month for day in days if day]:
-            return None
-    if week is None:
+    days = [day for day in (week.valid.first, week.valid.last) if day] if week else []
+    month = _MONTH_ALONE.search(mention.string)
+    if month and number <= _MOST_WEEKS_IN_MONTH and all(int(month[1]) != day.month for day in days):
+        return None
+    bare = fold_for_search(line)
+    if _SECOND_TERM.search(bare) and all(day.month >= _AUGUST for day in days):
+        return None
+    school_year = _SCHOOL_YEAR.search(bare)
+    is_of_other_year = school_year and days and not _is_in_school_year(days[0], int(school_year[1]))
+    if week is None or is_of_other_year:
         return Place(line, None, None, is_unknown_week=True)
     return Place(line, week.id, None)
+
+
+def _is_in_school_year(day: date, first_year: int) -> bool:
+    return date(first_year, _AUGUST, 1) <= day < date(first_year + 1, _AUGUST, 1)
 
 
 def _weeks(vocabulary: Vocabulary) -> Mapping[int, Period]:
