@@ -18,6 +18,7 @@ from tests.support.staff_years import (
     leave,
     linked,
     mark,
+    over,
     people,
     per_case,
     person,
@@ -164,6 +165,42 @@ def test_a_figure_that_is_asked_for_information_may_be_added_up_all_year():
     asked = m.Criterion("asked", "Late reports", 0, indicator=m.Indicator("late", "lower"))
 
     assert cr.score(year_of_sums(asked, cases=[1, 0, 2, 3], late="q1..q4"))["lan"].total == 99 - 6
+
+
+@pytest.mark.parametrize(("last_quarter", "total"), [(3, 99 - 6), (None, None)])
+@pytest.mark.parametrize("as_folder", [False, True])
+def test_a_figure_that_a_condition_of_the_source_asks_for_is_added_up_all_year(
+    tmp_path, as_folder, last_quarter, total
+):
+    table = covenant([mark(), per_case("late", valid=UNTIL_JUNE, when_missing="zero")], "late")
+    reports = rows("work", lan=[99] * 4) + rows("late", lan=[1, 0, 2, last_quarter])
+    source = cr.load(table, registrations=people("lan"), reports=reports, awards=awards_of(over("sum", "late", "<= 9")))
+    if as_folder:
+        for part, text in source.texts.items():
+            (tmp_path / part).write_text(text, "utf-8")
+        pl.DataFrame(reports).write_csv(tmp_path / "reports.csv")
+        source = tmp_path
+    figures = {
+        "work": points_of("work"),
+        "late": m.Link(from_="s", take="figure", of="late", period="q1..q4", over="sum"),
+    }
+    year = linked(
+        covenant([mark(), per_case("late")], "late", periods=()), source, figures, registrations=people("lan")
+    )
+
+    assert cr.score(year)["lan"].total == total
+
+
+def test_a_narrowed_sum_with_a_default_leaves_a_newcomer_her_points():
+    table = covenant([mark(), per_case("late", valid=UNTIL_JUNE)], "late")
+    newcomer = [person("lan", active=FROM_JULY)]
+    source = cr.load(table, registrations=newcomer, reports=rows("work", lan=[None, None, 99, 99]))
+    late = m.Link(from_="s", take="figure", of="late", period="q1..q2", over="sum", default=0)
+    whole = covenant([mark(), per_case("late")], "late", periods=())
+
+    assert (
+        cr.score(linked(whole, source, {"work": points_of("work"), "late": late}, takes_units=True))["lan"].total == 99
+    )
 
 
 def test_the_checklist_of_next_year_names_a_sum_over_a_part_of_the_year():

@@ -5,10 +5,13 @@ from __future__ import annotations
 from covenant_rules._common.diagnostics import ReportError, SpecError, diagnostic
 from covenant_rules._common.language import word
 from covenant_rules._common.semantics import NAMED_FIGURE, undone
+from covenant_rules._compiler.covenant.tables import check_asked
+from covenant_rules._compiler.documents.problems import PathKey, Problems
 from covenant_rules._engine.awards.facts import NO
 from covenant_rules._engine.awards.numbers import figures_by_period
-from covenant_rules._engine.compiled.bloc import BUILT_IN_MEASURES
+from covenant_rules._engine.compiled.bloc import BUILT_IN_MEASURES, Bloc, tie_and_award_figures
 from covenant_rules._engine.compiled.covenant import Covenant, Effect
+from covenant_rules._engine.compiled.switches import id_at_period
 from covenant_rules._engine.formula.interval import Interval
 from covenant_rules._engine.formula.quantity import Measure, Unit
 from covenant_rules._engine.model.links import Link, Links, Over, Take
@@ -19,6 +22,7 @@ from covenant_rules._engine.scoring.period_names import term_written
 from covenant_rules._engine.scoring.periods import Term
 from covenant_rules._engine.scoring.standing import Standings
 from covenant_rules._load.links.awaited import is_awaited
+from covenant_rules._load.links.structuring import links_of
 
 MISFITTING_KEY = "E460"
 
@@ -39,6 +43,21 @@ def summed_term(link: Link, covenant: Covenant) -> Term | None:
     except ReportError:  # it is reported with the figure, like any other unknown period
         return None
     return term if len(term.periods) > 1 else None
+
+
+def takes_sums(shape: Links, source: str) -> bool:
+    """Say whether some link may add a figure of *source* up over periods."""
+    links = (link for _, link in links_of(shape) if source in link.from_)
+    return any(link.take is Take.FIGURE and link.over is Over.SUM and link.period for link in links)
+
+
+def check_summed_periods(
+    measure: str, term: Term, source: Bloc, path: PathKey, problems: Problems
+) -> None:
+    """Refuse a sum over periods in which neither a line, nor a condition or tie-breaker of *source* asks for it."""
+    named = tie_and_award_figures(source)
+    periods = [period for period in term.periods if id_at_period(measure, period) not in named]
+    check_asked(measure, source.covenant, periods, path, problems)
 
 
 def may_add_units(link: Link, shape: Links) -> bool:
@@ -79,8 +98,9 @@ def _addend(
     measure: str, period: str | None, figure: Interval, evidence: UnitEvidence, *, is_combined: bool
 ) -> Interval | None:
     """Return what the *figure* of one period adds to a sum; None if it is lacking for good."""
-    if undone(NAMED_FIGURE) and period in periods_unread(evidence.shared_covenant, measure):
-        return NO  # today such a link is refused
+    if period in periods_unread(evidence.shared_covenant, measure):
+        # No line reads it then, so a condition or a tie-breaker of the source asks for it, or the link is refused.
+        return NO if undone(NAMED_FIGURE) else figure
     lines = evidence.participation.lines_using(measure, period) or []
     if not lines and is_read_in(period, measure, evidence.shared_covenant):
         return NO  # the unit is exempt, whatever it reported
