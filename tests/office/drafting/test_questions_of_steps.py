@@ -39,6 +39,15 @@ def test_only_a_stated_level_is_a_target(words, has_target):
     assert (Basis.TARGET in bases) == has_target
 
 
+def test_the_form_shows_no_target_for_steps_from_zero():
+    covenant = confirmed(imported("10", STEPS).definition())
+    bloc = cr.load(covenant, registrations=[cr.model.Registration("an", "An")], registry=CORE)
+    rows = [row for page in cr.questions(bloc, "an") for row in page.rows]
+
+    assert rows
+    assert not any(row.target for row in rows)
+
+
 @pytest.mark.parametrize(
     "words", ["Đạt 100% kế hoạch: 20 điểm; cứ giảm 1% trừ 1 điểm", "Điểm = thực hiện/kế hoạch x 20"]
 )
