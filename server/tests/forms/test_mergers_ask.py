@@ -52,6 +52,7 @@ def test_the_rest_of_a_share_is_named_until_another_unit_takes_it():
     year = Communes({FOREST: 100})
     assert "Xã B sẽ chấm dứt, và 30 % phần việc" in refusal(year, A, {f"former:{B}": "on", f"share:{B}": 70})
     year.merge(A, B, **{f"share:{B}": 70}, ends_anyway="on")
+    assert "đã nhận 70 % của Xã B" in refusal(year, C, {f"former:{B}": "on"})
     year.merge(C, B, **{f"share:{B}": 30})
     assert "70 % phần việc" in refusal(year, A, {f"former:{B}": None})
 
