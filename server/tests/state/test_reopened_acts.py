@@ -6,7 +6,8 @@ from covenant_rules_server.models import Signature
 from covenant_rules_server.state.caching import clear_caches
 
 from ..commune_year import LATE, WORK, Communes, table, undone
-from ..people import Bloc
+from ..decree import month_of_work, open_agency
+from ..people import Bloc, edit
 
 pytestmark = [pytest.mark.slow, pytest.mark.usefixtures("any_database", "database")]
 A = "xa-a"
@@ -119,3 +120,27 @@ def test_agreed_points_of_a_folder_with_one_stage_open_too(folder):
     assert not bloc.progress(A).undecided
     bloc.enter("@appraiser").fill(A, {"rate": "20"}, "kiểm tra")
     assert bloc.progress(A).undecided == ("agreed:1.1",)
+
+
+def test_a_rivals_figure_opens_only_a_row_that_is_compared_with_the_bloc(folder):
+    edit(folder / "covenant.yaml", "low: 0, high: 100,", "low: 1, high: 100,")
+    edit(folder / "covenant.yaml", "target: 100,", "target: {from: {bloc: mean, of: rate}},")
+    bloc = Bloc.from_folder(folder)
+    appraiser = bloc.enter("@appraiser")
+    appraiser.fill("xa-c", {"agreed:1.1": "50", "agreed:1.2": "30"}, "họp khối")
+    appraiser.fill(A, {"trees": "5"}, "kiểm tra")
+    assert not bloc.progress("xa-c").undecided
+    appraiser.fill(A, {"rate": "100"}, "kiểm tra")
+    assert bloc.progress("xa-c").undecided == ("agreed:1.1",)
+
+
+def test_the_results_of_staff_open_the_agreed_points_of_their_leader():
+    head, agency = open_agency("Lan")
+    head.change("setup/units/lan/staff", {"staff": ["an"], "staff:an": "on"})
+    head.at(agency.year.rounds.get(period="t1"))
+    head.submit("units/an", month_of_work(1, 10), having="seen")
+    head.submit("units/lan", month_of_work(1, 10), having="seen")
+    head.fill("lan", {"organised@t1": "có", "united@t1": "có", "agreed:2.2@t1": "69"}, "họp")
+    assert not agency.progress("lan").undecided
+    head.submit("units/an", month_of_work(1, 1) | {"note:tasks:work@t1": "sửa"}, having="seen")
+    assert agency.progress("lan").undecided == ("agreed:2.2@t1",)
