@@ -5,6 +5,7 @@ import io
 import json
 import pickle
 from datetime import date
+from pathlib import Path
 
 import docx
 import pytest
@@ -71,6 +72,13 @@ def test_a_quarter_names_leave_and_lacks_who_had_left():
     assert "leave" in away["because"]
     year = {row["unit"]: row["points"] for row in page_of(cr.score(bloc), "en")["rows"]}
     assert (year.keys(), year["here"]["@q3"]) == ({"here", "away", "gone"}, "80.00")
+
+
+def test_an_old_record_is_printed_as_it_was_decided():
+    record = Path("tests/records/history/corrections/absence-gives-no-linked-result.json").read_bytes()
+    page = page_of(cr.verify(record).standings)
+
+    assert page["rows"][0]["awards"] == page["units"][0]["awards"] == ["flag"]
 
 
 def test_a_year_without_units_has_no_rows():
