@@ -139,7 +139,7 @@ def test_no_message_that_is_logged_with_its_values_has_a_place_for_a_unit():
     of_rules = {
         *("at_high", "at_low", "band", "counted", "day", "description", "high", "line", "low"),
         *("meant", "name", "names", "node", "percent", "point", "points", "rule"),
-        *("shared", "sum", "used", "value"),
+        *("shared", "sum", "used", "value", "first", "measure"),
     }
     placeholders = set()
     for page in files("covenant_rules._common").joinpath("catalogue/messages").iterdir():
