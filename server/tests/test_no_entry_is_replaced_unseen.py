@@ -115,7 +115,7 @@ class Tab:
     def show(self, page):
         self.page = page
         fields = page.form("seen")[1]
-        self.shown |= {fields[f"{part}:{self.field}"].strip() for part in ("value", "note") if part not in self.typed}
+        self.shown |= {fields[f"{part}:{self.field}"].strip() for part in ("value", "note")}
         for entry in re.findall("“(.*?)”", problem_on(page, self.field)):
             self.shown.update(entry.split(" · "))
 

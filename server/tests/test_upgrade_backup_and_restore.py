@@ -136,12 +136,17 @@ def test_every_stored_database_restores_whole_and_its_accounts_keep_their_revoca
             table: database.execute(f"SELECT {listed} FROM covenant_rules_server_{table} ORDER BY id").fetchall()
             for table, listed in columns.items()
         }
+        # Before migration 0008, stored revocations stand under the names.
+        has_identities = "identity" in {
+            row[1] for row in database.execute("PRAGMA table_info(covenant_rules_server_member)")
+        }
+        known_as = "identity" if has_identities else "name"
+        identities = database.execute(f"SELECT {known_as} FROM covenant_rules_server_member ORDER BY id").fetchall()
     server = installation()
     server.run("restore", file).check_returncode()
 
     assert {table: server.rows(table, listed) for table, listed in columns.items()} == before
-    names, identities = zip(*server.rows("member", "name, identity"), strict=True)
-    assert identities == names  # stored revocations stand under the names
+    assert server.rows("member", "identity") == identities
 
 
 def copy_to_postgresql(server, stored, tables, migration):
