@@ -42,3 +42,9 @@ def test_a_printed_sum_decides():
 
 def test_rows_with_other_words_are_added_up_in_silence():
     assert imported([("Thu nhập đạt ≥ 60,0", 40), ("Sản lượng đạt ≥ 50,0", 25)]) == (75, [])
+
+
+def test_a_first_band_with_parts_does_not_hide_the_others():
+    best, *others = BANDS
+    rows = [best, ("+ Nửa đầu năm", 20), ("+ Nửa cuối năm", 20), *others]
+    assert imported(rows) == (90, ["8"])
