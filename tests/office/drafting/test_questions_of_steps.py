@@ -1,5 +1,6 @@
 """What an imported rule by steps asks for, and that the 0 at which its steps begin is no target."""
 
+import openpyxl
 import pytest
 from tests.load.rule_text.drawn_rules import CORE
 from tests.load.rule_text.worded import confirmed, imported
@@ -55,3 +56,20 @@ def test_a_title_that_names_the_plan_is_asked_as_it_stands(words):
     title = "Thu ngân sách so với kế hoạch"
     table = as_csv([("TT", "Nội dung", "Điểm chuẩn", "Cách chấm"), ("1", title, 20, words)])
     assert questions(cr.import_table(table).definition()) == [title]
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize(("printed", "warnings"), [("0", []), ("2", ["W279"])])
+def test_a_form_that_printed_the_0_as_a_target_is_read_as_before(printed, warnings, tmp_path):
+    covenant = confirmed(imported("10", STEPS).definition())
+    units = {"covenant": covenant["covenant"], "units": [{"unit": "a", "title": "An"}]}
+    path = tmp_path / "form.xlsx"
+    cr.write_form(cr.load(covenant, registrations=units, registry=CORE), path, unit="a")
+    book = openpyxl.load_workbook(path)
+    (row,) = (row for sheet in book for row in sheet if len(row) > 5 and str(row[1].value).startswith("Số lần"))
+    row[3].value, row[5].value = printed, 3
+    book.save(path)
+
+    bloc = cr.load(covenant, registrations=units, reports=path, registry=CORE)
+    assert [warning.code for warning in bloc.warnings] == warnings
+    assert cr.score(bloc)["a"].total == 10 - 3 // 2

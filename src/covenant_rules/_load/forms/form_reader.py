@@ -396,6 +396,8 @@ class _Reader:
         roster = roster_of(self.form.bloc)
         if row.unit in roster.successors and row.unit not in roster.registrations:
             return  # a merged unit's form has its own targets, not its successor's
+        if not row.target and box.text.partition(" ")[0] == "0":
+            return  # up to 0.27.0, forms showed the 0 at which steps begin, which never was a target
         self.form.add_problem(
             OTHER_TARGET, box, row=name, old=box.text or "—", new=row.target or "—"
         )
