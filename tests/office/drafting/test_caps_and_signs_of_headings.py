@@ -151,3 +151,42 @@ def test_a_cap_above_that_of_its_criterion_is_doubted():
     words += "Mỗi lần vắng họp trừ 2 điểm. Tổng điểm trừ không quá 4 điểm."
     assert "one part has a cap of 10" in doubts(as_csv([HEAD, ("1", "Kỷ luật", 20, words.format(10))]))
     assert "one part has a cap" not in doubts(as_csv([HEAD, ("1", "Kỷ luật", 20, words.format(3))]))
+
+
+@pytest.mark.parametrize(
+    ("table", "once_confirmed"),
+    [
+        (section("Điểm thưởng (mỗi nội dung 3 điểm)", 3), 100 + 3),
+        (section("Điểm thưởng (3 điểm/nội dung)", 3), 100 + 3),
+        (section("Điểm thưởng thi đua (5 điểm)"), 100 + 5),
+    ],
+    ids=range(3),
+)
+def test_an_amount_that_caps_the_sum_is_said_to_do_so(table, once_confirmed):
+    assert ("whole content" in doubts(table), "not applied" in doubts(table)) == (True, False)
+    assert total(definition(table), ENTERED) == WAITS
+    assert total(confirmed(definition(table)), ENTERED) == once_confirmed
+
+
+def test_a_penalty_for_each_row_in_the_cell_of_points_caps_no_sum():
+    covenant = definition(section("Điểm trừ", "3 điểm/tiêu chí"))
+    assert total(covenant, ENTERED) == WAITS
+    assert total(confirmed(covenant), ENTERED) == 100 - 2 * 3
+
+
+@pytest.mark.parametrize(
+    ("cell", "at_first", "once_confirmed"),
+    [
+        ("5", 60 - 5, 60 - 5),
+        ("-5 điểm (tối đa)", 60 - 5, 60 - 5),
+        ("tối đa 3 điểm/tiêu chí", WAITS, 60 - 2 * 3),
+        ("tổng không quá 5 điểm", WAITS, 60 - 5),
+        ("5%", WAITS, 60 - 5),
+    ],
+)
+def test_a_cap_in_the_column_of_penalties_waits_if_it_has_other_words(cell, at_first, once_confirmed):
+    rows = [("I", "Nhiệm vụ", 60, cell), ("1", "Báo cáo", 30, 3), ("2", "Hội họp", 30, 3)]
+    covenant = definition(as_csv([("TT", "Nội dung", "Điểm chuẩn", "Điểm trừ"), *rows]))
+    figures = [measure["high"] for measure in covenant["measures"].values()]
+    assert total(covenant, figures) == at_first
+    assert total(confirmed(covenant), figures) == once_confirmed

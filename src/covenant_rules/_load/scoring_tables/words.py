@@ -190,6 +190,15 @@ def is_bare_heading(title: str) -> bool:
     return "%" not in title and re.fullmatch(opening + _NO_CAUSE, title.casefold()) is not None
 
 
+def is_bare_cap(cell: str) -> bool:
+    """Say whether a cell only states points, perhaps as the most that is given or taken.
+
+    >>> is_bare_cap("-5 điểm (tối đa)"), is_bare_cap("5%"), is_bare_cap("riêng hội họp 5 điểm")
+    (True, False, False)
+    """
+    return "%" not in cell and re.fullmatch(_NO_CAUSE, cell.casefold()) is not None
+
+
 def names_both_signs(title: str) -> bool:
     """Say whether a title opens a section of bonuses and penalties alike, as `Điểm thưởng, điểm trừ` does."""
     return says("adjustments", title) and sign_of(title) is None and "trừ" in title.casefold()
