@@ -190,3 +190,13 @@ def test_a_cap_in_the_column_of_penalties_waits_if_it_has_other_words(cell, at_f
     figures = [measure["high"] for measure in covenant["measures"].values()]
     assert total(covenant, figures) == at_first
     assert total(confirmed(covenant), figures) == once_confirmed
+
+
+@pytest.mark.slow
+def test_a_corrected_row_keeps_the_doubt_about_its_heading(tmp_path):
+    book = Workbook.of_table(tmp_path, section("Điểm thưởng (5%)"))
+    book.confirm("2")
+    book.review("3", correction="Có sáng kiến cấp tỉnh: cộng 3 điểm")
+    book.refresh("en")
+    assert "“Điểm thưởng (5%)” is not applied" in book.shown("3")["state"]
+    assert book.load().covenant._added_bands == ("3",)
