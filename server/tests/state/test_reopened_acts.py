@@ -144,3 +144,14 @@ def test_the_results_of_staff_open_the_agreed_points_of_their_leader():
     assert not agency.progress("lan").undecided
     head.submit("units/an", month_of_work(1, 1) | {"note:tasks:work@t1": "sửa"}, having="seen")
     assert agency.progress("lan").undecided == ("agreed:2.2@t1",)
+
+
+def test_points_are_not_agreed_on_a_figure_that_the_page_did_not_show():
+    year = with_cases(1)
+    stale = year.head.get(f"units/{A}")
+    year.fill(A, {year.key(LATE): 5})
+    asked = year.head.fill(A, {"agreed:2": 20}, "họp khối", page=stale)
+    assert "vừa thay đổi" in asked.text
+    assert year.total(A) == 65
+    year.head.fill(A, page=asked)
+    assert year.total(A) == 80

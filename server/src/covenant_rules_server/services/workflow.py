@@ -114,7 +114,7 @@ def _reopen_review(actor: Actor, past: Snapshot, unit: str, kind: str, reason: s
     """Take a form of a published review back, which brings the whole round under the edition in force."""
     latest = Snapshot.latest(past.round)
     sheet = Sheet.objects.get(pk=latest.version.sheet)
-    editions._apply_effects(put_off(past, latest.rules, Renames()), sheet, actor.stamp())  # noqa: SLF001
+    editions.apply_effects(put_off(past, latest.rules, Renames()), sheet, actor.stamp())
     _sign(actor, Snapshot.latest(past.round), past.stored_unit(unit), kind, reason)
 
 
