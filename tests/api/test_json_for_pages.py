@@ -9,6 +9,7 @@ from pathlib import Path
 
 import docx
 import pytest
+from attrs import evolve
 from tests.api.stored_tables import AN, AT_LATE, TABLE, edited
 
 import covenant_rules as cr
@@ -70,8 +71,19 @@ def test_a_quarter_names_leave_and_lacks_who_had_left():
     here, away = page_of(cr.score(bloc, period="q3"), "en")["rows"]
     assert (here["unit"], away["unit"]) == ("here", "away")
     assert "leave" in away["because"]
+    assert list(here["points"]) == ["A", ":total", "w"]  # the quarter's own column would repeat the total
     year = {row["unit"]: row["points"] for row in page_of(cr.score(bloc), "en")["rows"]}
     assert (year.keys(), year["here"]["@q3"]) == ({"here", "away", "gone"}, "80.00")
+
+
+def test_a_half_year_is_called_provisional():
+    awards = evolve(CLASSES, awards=[m.AwardRule("flag", "Flag", [m.Measured("rank", 1)], None)])
+    bloc = cr.load(cr.covenant_of("Covenant", TABLE), reports=[AN | {"stage": "half_year"}], awards=awards)
+    page = page_of(cr.score(bloc), "en")
+    (row,), (note,) = page["rows"], page["notes"]
+
+    assert (row["class"], row["awards"]) == ("Good (half-year, provisional)", ["Flag (half-year, provisional)"])
+    assert "provisional" in note.lower()
 
 
 def test_an_old_record_is_printed_as_it_was_decided():
