@@ -36,6 +36,12 @@ def test_a_mark_and_its_bonus_are_two_figures(mark, bonus):
     assert covenant.measures[bonus].title.en.startswith("Row (")
 
 
+def test_an_only_figure_may_end_with_its_parameter():
+    late = m.Criterion("1.1", "Late", 10, rule="core.declining", with_={"each": 2}, from_={"count": "1.1_count"})
+
+    assert cr.evaluate(cr.covenant_of("Covenant", [late]), {"1.1_count": 3}).points == 4
+
+
 @pytest.mark.parametrize("name", ["1.11", "1.2_bonus", "1.1.bonus", "police.ofences"])
 def test_any_other_name_with_a_dot_is_refused(name):
     assert [error.code for error in errors_of([row(None, name)])] == ["E230"]

@@ -47,5 +47,7 @@ def _is_named_after(name: str, criterion_id: str) -> bool:
 
 def _are_implied_names(sources: Sequence[tuple[str, str]], own_id: str) -> bool:
     """Say whether `covenant_of` names figures so: one is `1.1`, and several are `1.1_PARAMETER`."""
-    is_only_figure = all(name == own_id for _, name in sources)
-    return is_only_figure or all(name == f"{own_id}_{parameter}" for parameter, name in sources)
+    names = {name for _, name in sources}
+    if len(names) == 1:
+        return names == {own_id}
+    return all(name == f"{own_id}_{parameter}" for parameter, name in sources)
