@@ -75,6 +75,16 @@ def test_each_covenant_keeps_the_rule_that_it_was_given(run):
     assert [total(covenant) for covenant in covenants] == [80, 80, 92, 88]
 
 
+@pytest.mark.parametrize("order", [("late", "lost"), ("lost", "late")])
+def test_a_covenant_keeps_two_rules_when_the_cell_of_one_runs_again(run, order):
+    run(RULE_CELL.format(each=5))
+    main = run(RULE_CELL.format(each=1).replace("late", "lost"))
+    covenant = cr.covenant_of("C", [m.Criterion(name, name, 50, rule=getattr(main, name)) for name in order])
+    run(RULE_CELL.format(each=2))
+
+    assert cr.evaluate(covenant, {"late": 1, "lost": 1}).points == 45 + 49
+
+
 def test_a_former_and_a_present_rule_in_one_covenant_are_refused(run):
     rules = [run(RULE_CELL.format(each=each)).late for each in (5, 2)]
 
@@ -102,7 +112,15 @@ def test_a_pickled_covenant_finds_a_rule_that_can_be_imported():
     assert total(pickle.loads(pickle.dumps(table(late)))) == 80
 
 
+def test_a_pickled_covenant_never_takes_the_rule_of_a_later_cell(run):
+    pickled = pickle.dumps(table(run(RULE_CELL.format(each=5)).late))
+    run(RULE_CELL.format(each=2))
+
+    assert [problem.code for problem in cr.check(pickle.loads(pickled))] == ["E207"]
+
+
 def test_a_pickled_covenant_keeps_the_name_of_a_rule_that_is_not_found(run):
+    run("__file__ = 'script.py'")
     main = run(RULE_CELL.format(each=5))
     pickled = pickle.dumps(table(main.late))
     del main.late
