@@ -117,7 +117,8 @@ def test_a_lapsed_flag_is_questioned_until_it_passes_on(bloc, head):
     head.change(FLAG_PAGE, {"rank": "", "places": "1"})
     assert bloc.awards() == {"xa-b": "co", "xa-a": "khen"}
     assert warning not in head.get().text
-    assert "Sẽ bị bỏ hoặc thay: Vi phạm: Xã A" in head.submit(FLAG_PAGE, {"clean_record": None}).text
+    head.change(FLAG_PAGE, {"clean_record": None})
+    assert "Báo cáo chậm" in head.get("facts").text  # a province may still ask for it
 
 
 def test_this_class_or_better_keeps_its_meaning_when_a_class_is_added(bloc, head):

@@ -67,7 +67,7 @@ def test_a_proposal_names_a_changed_class_before_anybody_is_appraised():
 
     page = office.head.submit("setup/classes", {"least-0": "95"})
 
-    assert "Binh: 94 → 94 · Xếp loại: B" in page.text
+    assert "Binh · Xếp loại: B" in page.text
     assert "An:" not in page.text
 
 

@@ -76,9 +76,11 @@ def test_a_leaver_keeps_rank_and_class_and_is_named_with_the_last_day():
 
 def test_a_leaver_is_left_unranked_in_the_year_and_keeps_the_published_quarter():
     office, first = year_with_leaver()
-    (link,) = office.at().get().main.xpath(".//ul[@id='leavers']//a/@href")
+    link, _to_leave_unclassed = office.at().get().main.xpath(".//ul[@id='leavers']//a/@href")
     office.head.change(link.partition("#")[0], {"because": "đã chuyển công tác"})
-    assert "Đã thôi tham gia" not in office.approve().text
+    (line,) = office.approve().main.get_element_by_id("leavers")
+    assert "Vẫn được xếp hạng" not in line.text_content()
+    assert "Xếp loại: A." in line.text_content()
     summary = office.at().publish()
 
     assert "1 An 80,00 B" in summary.text

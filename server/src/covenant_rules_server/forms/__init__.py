@@ -4,7 +4,7 @@ Units and appraisers fill in `figures.py`, whose numbers `fields.py` reads. `fac
 `accounts.py` signs in, `new_year.py` opens a year, and `years.py` has its settings and dates.
 With the other forms the head edits the rules of a year. For those, start at `drafts.py`:
 
-- A criterion: `criteria.py`, with `usual_rules.py`, `rule_numbers.py` and `standard_points.py`.
+- A criterion: `criteria.py`, with `usual_rules.py`, `rule_numbers.py`, `standard_points.py` and `posts.py`.
 - Targets: `assigned_target.py` for one, `shared_rule.py` for many at once, `slot_rule.py` for the rule's fields.
 - Files: `uploads.py`, then `open_rows.py`. `kept_criteria.py` and `kept_contents.py` keep what a table cannot state.
   `reordered_rows.py` names the rows whose figures an upload may exchange.

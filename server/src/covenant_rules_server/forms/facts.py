@@ -31,12 +31,11 @@ from covenant_rules_server.state.facts import (
     candidates,
     limits_ranks,
     proposable,
-    values_under,
     violation_kinds,
     without_people,
 )
 from covenant_rules_server.state.keys import period_of, split_period
-from covenant_rules_server.state.rules import MOVE_UP, MOVING_KEYS, Rules, as_list
+from covenant_rules_server.state.rules import MOVE_UP, MOVING_KEYS, Rules, as_list, values_under
 from covenant_rules_server.wording import spoken
 
 TOTALS = {
@@ -221,7 +220,6 @@ class FactForm(forms.Form):
         """Add a field for each column of the section *name*, which is also kept as the form's `prefix`."""
         super().__init__(data, prefix=name, label_suffix="")
         self.table = TABLES[name]
-        self.is_unused = name == "violations" and not any(violation_kinds(rules.policy()))  # no rule asks for them
         self.stored = rules.facts().get(name)
         fields = _fact_fields(rules, name)
         self.fields.update({column: fields[column] for column in self.table.columns})
@@ -288,13 +286,6 @@ class FactForm(forms.Form):
             self.add_error("award", _("Chọn một danh hiệu hoặc một mức xếp loại, không chọn cả hai."))
         if self.prefix == "groups" and not self.errors:
             self._clean_group()
-        if self.is_unused:  # it is a violation, and no class or award has a condition about violations
-            raise forms.ValidationError(
-                _(
-                    "Chưa có quy định nào xét vi phạm. "
-                    "Ở Thiết lập, Trưởng khối đặt điều kiện ấy cho xếp loại hoặc khen thưởng."
-                )
-            )
 
     def _clean_group(self) -> None:
         """Take the chosen group or the new one, and refuse a head under two classes of the agency."""

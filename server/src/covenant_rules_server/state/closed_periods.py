@@ -19,7 +19,7 @@ from covenant_rules_server.state import results
 from covenant_rules_server.state.answers import Answers
 from covenant_rules_server.state.differences import NOTHING
 from covenant_rules_server.state.progress import present_in
-from covenant_rules_server.state.publications import publications_of_periods
+from covenant_rules_server.state.publications import publication_in_force, publications_of_periods
 from covenant_rules_server.state.renames import Renames
 from covenant_rules_server.state.rules import Rules, periods_in, policy_of
 from covenant_rules_server.state.snapshots import Snapshot
@@ -83,14 +83,16 @@ def corrections_of(
     """
     old_results = _results_of(before.rules_with_facts, before.periods, results.standings(before))
     new_results = _results_of(new, before.periods, scored)
+    published = _published_results(before.round)
     for unit, title in before.rules.titles.items():
         old = old_results.get(unit)
         now = new_results.pop(renames.unit(unit), None)
         # A total that was still open, as for want of a target, was not published.
         was_open = old == NOTHING and now is not None
         lost = _count_figures(before.answers(unit)) - _count_figures(kept.get(renames.unit(unit)))
-        if old != now and not was_open:
-            yield Correction(before.round, before.periods, spoken(title), old or NOTHING, now or NOTHING)
+        quoted = published.get(unit, old)  # its figures may have been corrected since
+        if now not in (old, quoted) and not was_open:
+            yield Correction(before.round, before.periods, spoken(title), quoted or NOTHING, now or NOTHING)
         elif lost > 0:
             yield Correction(before.round, before.periods, spoken(title), _("{} số liệu").format(lost), NOTHING)
     for unit, now in new_results.items():  # those who join the round
@@ -125,6 +127,17 @@ def _results_of(rules: Rules, periods: tuple[str, ...], scored: cr.Standings) ->
             class_id = classes[result.unit]
             titles = [spoken(conclusions.policy.title(class_id))] if class_id else []
             by_unit[result.unit] = " · ".join([NOTHING if result.total is None else points(result.total), *titles])
+    return by_unit
+
+
+def _published_results(round_: Round) -> dict[str, str]:
+    """Return the total and the class that the publication of a round gives each unit, if it gives a total."""
+    publication = publication_in_force(round_)
+    by_unit = {}
+    for row in results.summary_of(publication) if publication else ():
+        if row["total"]:
+            titles = [spoken(row["class_title"])] if row["class_title"] else []
+            by_unit[row["unit"]] = " · ".join([points(row["total"]), *titles])
     return by_unit
 
 

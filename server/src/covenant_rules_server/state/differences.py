@@ -59,9 +59,7 @@ def titles_of(rules: Rules) -> dict[str, str]:
     if policy := rules.bloc.awards:
         titles |= {report.id: spoken(report.title) for report in policy.due}
         titles |= {share.id: spoken(share.title) for share in policy.shares}
-    covenant = rules.bloc.covenant
-    for post, nodes in covenant.posts.items():  # a post is known by what applies to it
-        titles[post] = "; ".join(spoken(covenant.nodes[node].title) for node in nodes) or post
+    titles |= rules.post_titles()
     fillings = (filling for registration in rules.bloc.registrations for filling in registration.slots.values())
     titles |= {line.rule.id: spoken(line.rule.title) for filling in fillings for line in filling.lines}
     if len(rules.own_sources) == 1:  # a link of the year to itself: "subordinates", in "this very year"

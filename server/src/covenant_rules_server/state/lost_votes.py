@@ -7,7 +7,8 @@ from collections.abc import Iterator
 import covenant_rules as cr
 
 from covenant_rules_server.state import results
-from covenant_rules_server.state.facts import candidates, values_under
+from covenant_rules_server.state.facts import candidates
+from covenant_rules_server.state.rules import values_under
 from covenant_rules_server.state.snapshots import Snapshot
 from covenant_rules_server.wording import language
 

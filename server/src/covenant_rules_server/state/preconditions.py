@@ -10,7 +10,7 @@ from collections.abc import Iterator
 
 from django.utils.translation import gettext as _
 
-from covenant_rules_server.models import Round, Year
+from covenant_rules_server.models import Publication, Round, Year
 from covenant_rules_server.state.answers import FINAL
 from covenant_rules_server.state.facts import HEADS, HEADS_BY_CLASS
 from covenant_rules_server.state.publications import age_of, publication_in_force, publications_of_periods
@@ -82,6 +82,17 @@ def outdated_parts(snapshot: Snapshot) -> list[Round]:
     return outdated
 
 
+def _withdrawn_parts(snapshot: Snapshot) -> list[Round]:
+    """Return the months and quarters of a year-end that were published, and for which nothing is in force now."""
+    if snapshot.round.kind != Round.Kind.FINAL:
+        return []
+    rules = snapshot.rules
+    in_force = (publication.round.period for publication in publications_of_periods(snapshot.round.year))
+    published = {period for name in in_force for period in periods_in(rules, name)}
+    parts = snapshot.round.parts.filter(pk__in=Publication.objects.values("round"))
+    return [part for part in parts if not published.issuperset(periods_in(rules, part.period))]
+
+
 def unmet_preconditions(snapshot: Snapshot) -> Iterator[str]:
     """Yield a sentence for each thing that the office has yet to say."""
     rules = snapshot.rules
@@ -91,6 +102,9 @@ def unmet_preconditions(snapshot: Snapshot) -> Iterator[str]:
     if outdated := outdated_parts(snapshot):
         message = _("{} có thay đổi sau lần công bố. Hãy công bố lại kỳ ấy trước.")
         yield message.format("; ".join(map(str, outdated)))
+    if withdrawn := _withdrawn_parts(snapshot):
+        message = _("Kết quả của {} đang bị thu hồi. Hãy công bố lại kỳ ấy trước.")
+        yield message.format("; ".join(map(str, withdrawn)))
     if lacks_head(snapshot):
         yield _("Chưa ghi ai là người đứng đầu. Ghi ở “Vi phạm, dữ kiện”, mục “Nhóm”.")
     if sources := unconfirmed_sources(snapshot.round.year, rules):

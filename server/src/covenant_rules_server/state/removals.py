@@ -6,7 +6,6 @@ from collections import defaultdict
 from collections.abc import Iterator, Mapping
 from typing import Any
 
-import covenant_rules as cr
 from django.utils.translation import gettext as _
 
 from covenant_rules_server.state.differences import NOTHING, Difference, compare, describe, titles_of
@@ -15,6 +14,7 @@ from covenant_rules_server.state.facts import TABLES
 from covenant_rules_server.state.renames import Renames
 from covenant_rules_server.state.rule_sentences import sample_rows
 from covenant_rules_server.state.rules import Rules, as_compared
+from covenant_rules_server.state.table_pairs import Table, pair_by_title
 from covenant_rules_server.state.tables import outline
 from covenant_rules_server.wording import spoken
 
@@ -72,7 +72,7 @@ def replaced_criteria(old: Rules, new: Rules) -> list[Difference]:
     """Return each criterion that is scored or worded otherwise, goes or comes. They are paired by their titles."""
     before = _criteria_in_words(old)
     after = _criteria_in_words(new)
-    new_ids = cr.pair_by_title(_titles(old), _titles(new))
+    new_ids = pair_by_title(Table(old), before, Table(new), after)
     old_definitions = _definitions(old)
     new_definitions = _definitions(new)
     titles = titles_of(old) | titles_of(new)
@@ -99,12 +99,6 @@ def reopened_rows(old_rows: list[dict[str, Any]], new_rows: list[dict[str, Any]]
     still_open = {row["title"] for row in old_rows}
     reopened = (row for row in new_rows if row["title"] not in still_open)
     return [Difference(row["title"], NOTHING, _("dòng chưa rõ, cần xác nhận")) for row in reopened]
-
-
-def _titles(rules: Rules) -> dict[str, list[tuple[str, ...]]]:
-    """Describe each criterion by its title, and to tell namesakes apart, also with its id."""
-    criteria = rules.bloc.covenant.criteria
-    return {criterion.id: [(criterion.title.vi,), (criterion.title.vi, criterion.id)] for criterion in criteria}
 
 
 def _definitions(rules: Rules) -> dict[str, Any]:

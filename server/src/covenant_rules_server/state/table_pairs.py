@@ -30,7 +30,10 @@ class Table:
 
     def title(self, name: str) -> str:
         """Return the title of a node, or nothing for the covenant, which stands above the contents."""
-        return _title_of(self.nodes[name]) if name else ""
+        if not name:
+            return ""
+        written = self.nodes[name]  # a ready criterion may have its title from its sector
+        return _title_of(written) if "title" in written else self.rules.bloc.covenant.nodes[name].title.vi
 
     def lines(self, criterion: str) -> list[Any]:
         """Return the loaded lines of a criterion."""
@@ -96,7 +99,7 @@ def pair_nodes(old: Table, new: Table, day: date) -> dict[str, str]:
 
     A row that only keeps its place is taken to be reworded, and the head is asked about its figures.
     """
-    pairs = _pair_by_title(old, old.headings, new, new.headings)
+    pairs = pair_by_title(old, old.headings, new, new.headings)
     pairs |= {name: name for name in (old.headings.keys() - pairs) & (new.headings.keys() - pairs.values())}
 
     # Versions share their title, so each is looked for in the tables of one of its own days.
@@ -104,7 +107,7 @@ def pair_nodes(old: Table, new: Table, day: date) -> dict[str, str]:
     own_days = {name: max(first_day(node), min(last_day(node), eve)) for name, node in old.criteria.items()}
     for own_day in set(own_days.values()):
         old_ids, new_ids = _in_force(old, own_day), _in_force(new, own_day)
-        on_that_day = _pair_by_title(old, old_ids, new, new_ids)
+        on_that_day = pair_by_title(old, old_ids, new, new_ids)
         for name in (set(old_ids) - on_that_day.keys()) & (set(new_ids) - set(on_that_day.values())):
             # The number of a row that has ended may since have gone to another row.
             if last_day(old.criteria[name]) >= min(day, last_day(new.criteria[name])):
@@ -117,7 +120,7 @@ def _in_force(table: Table, day: date) -> list[str]:
     return [name for name, node in table.criteria.items() if first_day(node) <= day <= last_day(node)]
 
 
-def _pair_by_title(old: Table, old_ids: Iterable[str], new: Table, new_ids: Iterable[str]) -> dict[str, str]:
+def pair_by_title(old: Table, old_ids: Iterable[str], new: Table, new_ids: Iterable[str]) -> dict[str, str]:
     """Pair nodes by their titles. Namesakes are told apart by the title above them, and then by their ids."""
 
     def descriptions(table: Table, name: str) -> list[tuple[str, ...]]:

@@ -12,14 +12,16 @@ from covenant_rules_server.models import Round
 from covenant_rules_server.state import results
 from covenant_rules_server.state.answers import FINAL, Answers
 from covenant_rules_server.state.caching import MAX_YEARS, cached
+from covenant_rules_server.state.group_titles import LEADERS
 from covenant_rules_server.state.keys import Key
 from covenant_rules_server.state.reports import stored_reading
-from covenant_rules_server.state.rules import Rules
+from covenant_rules_server.state.rules import ONLY_RECORDED, Rules
 from covenant_rules_server.state.snapshots import Snapshot
 from covenant_rules_server.state.typed_targets import with_targets
 
 OTHER_SCALE = "W655"
 TARGET_IN_OTHER_SCALE = ("E319", "E422")
+OWN_ADDITIONS = {"W496": LEADERS, "W871": ONLY_RECORDED}  # an unused group, and an unused condition
 RECORDED_FIGURES = "reports.csv"  # the part of a record that holds them
 SCALED_UNITS = ("percent", "money", "number")
 MAX_COMPARED = 100  # units; to compare them, every save makes the next page read their figures again
@@ -32,8 +34,17 @@ def of_round(snapshot: Snapshot) -> list[cr.Diagnostic]:
     of_units = [
         warning for registration in rules.bloc.registrations for warning in of_form(snapshot, registration.unit)
     ]
-    of_texts = snapshot.rules_with_facts.bloc.warnings
-    return _distinct([*of_outcome(snapshot), *of_texts, *of_units, *outliers(snapshot, rules.titles)])
+    of_rules = of_texts(snapshot.rules_with_facts.bloc)
+    return _distinct([*of_outcome(snapshot), *of_rules, *of_units, *outliers(snapshot, rules.titles)])
+
+
+def of_texts(bloc: cr.Bloc) -> list[cr.Diagnostic]:
+    """Return the warnings of the texts, without those that call unused what the server has added by itself."""
+    return [warning for warning in bloc.warnings if not _is_about_own_addition(warning)]
+
+
+def _is_about_own_addition(warning: cr.Diagnostic) -> bool:
+    return OWN_ADDITIONS.get(warning.code) in {value.vi for value in warning.values.values()}
 
 
 @cached(MAX_YEARS)
@@ -67,19 +78,19 @@ def of_group(rules: Rules, group: tuple[Answers, ...]) -> list[cr.Diagnostic]:
 def of_record(standings: cr.Standings) -> list[cr.Diagnostic]:
     """Return the warnings of recorded results. A figure that the appraiser replaced raises none."""
     bloc = standings.bloc
-    all_warnings = [warning for warning in bloc.warnings if warning.affects_results]
-    of_texts = [warning for warning in all_warnings if not _is_about_figures(warning)]
-    if len(of_texts) == len(all_warnings) or len(bloc.stages) == 1:  # none can be about a replaced figure
+    all_warnings = [warning for warning in of_texts(bloc) if warning.affects_results]
+    of_rules = [warning for warning in all_warnings if not _is_about_figures(warning)]
+    if len(of_rules) == len(all_warnings) or len(bloc.stages) == 1:  # none can be about a replaced figure
         return all_warnings
     # Read the figures of the deciding stage again by themselves, to get only their warnings.
     rows = [row for row in cr.read_entries(bloc).figures if row["stage"] == standings.stage]
     if not rows:  # all figures are of other stages, so none of their warnings counts
-        return of_texts
+        return of_rules
     try:
         reread = cr.with_frame(evolve(bloc, reports=(), warnings=()), rows)
     except cr.CovenantError:  # an earlier release may have taken figures that are refused now
         return all_warnings
-    return _distinct([*of_texts, *reread.warnings])
+    return _distinct([*of_rules, *reread.warnings])
 
 
 def _is_about_figures(warning: cr.Diagnostic) -> bool:
