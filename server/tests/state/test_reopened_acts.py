@@ -155,3 +155,22 @@ def test_points_are_not_agreed_on_a_figure_that_the_page_did_not_show():
     assert year.total(A) == 65
     year.head.fill(A, page=asked)
     assert year.total(A) == 80
+
+
+def test_a_waiver_that_an_earlier_release_only_approved_is_watched_from_that_approval():
+    year = with_cases(1, way="penalty")
+    waiver = year.key(LATE, "waiver")
+    year.clerk(A).fill(A, {waiver: "có"}, "do bão")
+    assert AGAIN not in year.fill(A, {year.key(LATE): 2}).text  # it was never decided
+    version = year.now().version
+    covered = {"figure": version.figure, "sheet_id": version.sheet, "total": "80..80"}
+    Signature.objects.create(round=year.round, unit=A, kind="approve", person="x", **covered)
+    clear_caches()
+    assert year.progress(A).is_settled
+
+    year.fill(A, {year.key(WORK): 59})
+    assert not year.progress(A).undecided
+    assert "trước được 14 / 20 điểm, nay được 5 / 20" in year.fill(A, {year.key(LATE): 5}).text
+    assert year.progress(A).undecided == (waiver,)
+    year.fill(A, {waiver: "có"})
+    assert not year.progress(A).undecided

@@ -64,12 +64,11 @@ class Reopened:
 
 @cached(MAX_UNITS)
 def overruling_keys(answers: Answers) -> tuple[str, ...]:
-    """Return the keys of a unit's agreed points and upheld waivers.
+    """Return the keys of a unit's agreed points and waivers.
 
     Agreed points stand among the unit's own figures if they came from a folder with one stage.
     """
-    acts = {key: answer for key, answer in answers.own.items() if key.startswith(AGREED)}
-    acts |= {key: answer for key, answer in answers.decided.items() if key.startswith((AGREED, WAIVER))}
+    acts = {key: answer for key, answer in answers.at(FINAL).items() if key.startswith((AGREED, WAIVER))}
     # A waiver that the unit has entered anew is undecided anyway.
     return tuple(key for key, act in acts.items() if act.value and act.pk == answers.latest(key))
 
@@ -95,18 +94,35 @@ def reopened_acts(snapshot: Snapshot, unit: str) -> Iterator[Reopened]:
 
 @cached(MAX_UNITS)
 def _reopened(form: Snapshot, unit: str, key: str) -> Reopened | None:
-    decision = form.answers(unit).at(FINAL)[key]
-    decided = form.at(_time_of(form.cache_key, decision.pk))
-    if _is_untouched_since(decided, form, unit, key):
+    if _is_untouched_since(_when_entered(form, unit, key), form, unit, key):
         return None
     now = grounds_in(form, unit, key)
-    if now is None or now == _grounds_then(form, decided, unit, key):
+    if now is None:
         return None
-    # An earlier release approved and published without asking, and that stands for a new decision.
+    reopened = None
+    for grounds in settled_grounds(form, unit, key):
+        if grounds == now:
+            return None
+        reopened = Reopened(key, grounds, now)
+    return reopened
+
+
+def settled_grounds(form: Snapshot, unit: str, key: str) -> Iterator[Grounds | None]:
+    """Yield the grounds on which an act was decided, and then those on which it was last approved or published.
+
+    An earlier release approved and published without asking, and that stands for a decision. Until then, a waiver
+    that a unit gave itself has no grounds to lose.
+    """
+    answers = form.answers(unit)
+    if key in answers.decided or key.startswith(AGREED):
+        yield _grounds_then(form, _when_entered(form, unit, key), unit, key)
     signed = _last_signed(form, unit)
-    settled = signed if signed and signed.version.figure >= decision.pk else decided
-    grounds = _grounds_then(form, settled, unit, key)
-    return None if grounds == now else Reopened(key, grounds, now)
+    if signed and signed.version.figure >= answers.latest(key):
+        yield _grounds_then(form, signed, unit, key)
+
+
+def _when_entered(form: Snapshot, unit: str, key: str) -> Snapshot:
+    return form.at(_time_of(form.cache_key, form.answers(unit).latest(key)))
 
 
 @cached(MAX_UNITS)
