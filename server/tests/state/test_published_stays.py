@@ -170,3 +170,23 @@ def test_the_file_of_a_replaced_or_withdrawn_publication_says_so():
     assert year.head.get(f"{old}/minutes").content == minutes
     year.head.post(new, {"audience": "withdrawn"})
     assert names() == ["da-thu-hoi-bien-ban.docx"] * 2
+
+
+def june_with_agreed_points():
+    """Each unit has 60 + 8 points, but the meeting has agreed on 10 in place of the 8 for the first."""
+    year = Communes({WORK: 80, LATE: 20}, "ab")
+    year.edit(LATE, way="declining", each=3)
+    year.work_in("midyear")
+    for unit in year.units:
+        year.fill(unit, {year.key(WORK): 60, year.key(LATE): 4})
+    year.fill(A, {"agreed:2": 10})
+    year.publish()
+    return year
+
+
+def test_publishing_a_review_again_settles_no_agreed_points_under_a_later_edition():
+    year = june_with_agreed_points()
+    year.edit(LATE, way="declining", each=1)
+    assert "/results/" in year.head.publish().url
+    year.send_back(B)
+    assert year.progress(A).undecided == ("agreed:2",)

@@ -21,6 +21,7 @@ from covenant_rules_server.state import results
 from covenant_rules_server.state.answers import FINAL, Answer, Answers
 from covenant_rules_server.state.caching import MAX_UNITS, cached
 from covenant_rules_server.state.keys import Key, Prefix, period_of
+from covenant_rules_server.state.published_review import published_since
 from covenant_rules_server.state.questions import key_title
 from covenant_rules_server.state.reports import read_reports
 from covenant_rules_server.state.rules import Rules, bloc_of_period, periods_in
@@ -143,9 +144,12 @@ def _last_signed(form: Snapshot, unit: str) -> Snapshot | None:
     covering = [part for part in holder.parts.all() if form.round.period in periods_in(form.rules, part.period)]
     rounds = [holder, *covering]
     approvals = Signature.objects.filter(round__in=rounds, unit=form.stored_unit(unit), kind=Signature.Kind.APPROVE)
-    publications = Publication.objects.filter(round__in=rounds)
-    times = [time for acts in (approvals, publications) if (time := acts.values_list("at", flat=True).last())]
-    return form.at(max(times)) if times else None
+    approved = approvals.values_list("at", flat=True).last()
+    published = Publication.objects.filter(round__in=rounds).values_list("at", flat=True).last()
+    if published:  # a review that is merely published again keeps the edition of the first time
+        published = published_since(holder, until=published) or published
+    last = max(filter(None, (approved, published)), default=None)
+    return form.at(last) if last else None
 
 
 def _grounds_then(now: Snapshot, then: Snapshot, unit: str, key: str) -> Grounds | None:

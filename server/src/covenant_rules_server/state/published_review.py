@@ -8,18 +8,21 @@ from __future__ import annotations
 
 from datetime import datetime
 
+from django.db.models import Q
+
 from covenant_rules_server.models import Figure, Publication, Round, Signature
 
 
-def published_since(round_: Round) -> datetime | None:
+def published_since(round_: Round, until: datetime | None = None) -> datetime | None:
     """Return when a mid-year review was published, if nobody has entered or signed anything in it since.
 
-    Publishing the same again changes nothing, and neither does a withdrawal.
+    Publishing the same again changes nothing, and neither does a withdrawal. Acts after *until* are left out.
     """
     if round_.kind != Round.Kind.MIDYEAR:
         return None
-    times = list(Publication.objects.filter(round=round_).values_list("at", flat=True))
+    acts = Q(round=round_, at__lte=until) if until else Q(round=round_)
+    times = list(Publication.objects.filter(acts).values_list("at", flat=True))
     for table in (Signature, Figure) if times else ():
-        if last_act := table.objects.filter(round=round_).values_list("at", flat=True).last():
+        if last_act := table.objects.filter(acts).values_list("at", flat=True).last():
             times = [time for time in times if time >= last_act]
     return min(times, default=None)
