@@ -5,6 +5,8 @@ import pytest
 from covenant_rules_server.state.publications import has_current_publication
 
 from ..commune_year import ASSIGNED, FOREST, Communes, seeds, table
+from ..people import account
+from ..slot_years import set_rule, year_with_slots
 
 pytestmark = [pytest.mark.slow, pytest.mark.usefixtures("any_database", "database")]
 A, B, C = "xa-a", "xa-b", "xa-c"
@@ -90,3 +92,17 @@ def test_with_the_defaults_no_work_is_lost_and_no_target_outlives_its_extent(pyt
                 assert sum(shares) in (0, 100)
             for one in registrations:
                 assert year.targets(one.unit) == ([95] if one.merged_from else own[one.unit])
+
+
+def test_a_target_in_a_slot_is_asked_for_by_its_name_where_both_units_have_the_indicator():
+    head, _clerk, end = year_with_slots()
+    set_rule(head)
+    for unit, title in (("a", FOREST), ("b", FOREST), ("c", "Làm đường")):
+        clerk = account(f"can-bo-{unit}", (end.year, "unit", unit)).at(end.year.rounds.get(kind="targets"))
+        cells = {"title": title, "unit": "ha", "way": "higher", "target": 40, "merge": "sum"}
+        clerk.fill(unit, {f"slot:2.1:{cell}": value for cell, value in cells.items()}, then="hand-in")
+    head.approve("a", "b", "c")
+
+    assert f"ở “{FOREST} (ha)” được đặt cho" in head.submit("setup/units/a/merger", {"former:b": "on"}).text
+    head.change("setup/units/a/merger", {"former:c": "on"})
+    head.change("setup/units/a/merger", {"former:b": "on", "keeps_targets": "on"})

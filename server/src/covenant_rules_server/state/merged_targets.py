@@ -27,10 +27,11 @@ AMOUNTS = ("money", "count", "number")
 class AddingTarget:
     """A unit's target that adds up, with the *key* of its field and the *settings* that the field fills.
 
-    It has neither if its number is written into the filling of a slot.
+    It has neither if its number is written into the filling of a slot. The *title* is the unit's own, where it has one.
     """
 
     criterion: Any
+    title: cr.Text
     key: str = ""
     settings: tuple[Target, ...] = ()
     is_set: bool = True
@@ -54,15 +55,16 @@ def adding_targets(rules: Rules, unit: str, others: Collection[str], ways: Mappi
         filling = registration.slots.get(criterion.id)
         if filling and not any(_has_indicator(rules, other, filling) for other in others):
             continue
+        title = (filling and filling.title) or criterion.title
         lines = {line.id: line for line in (filling or criterion).lines}
         for key, settings in fields.items():
             first = settings[0]
             if first.line in lines and _adds_up(rules, lines[first.line].measures, first, ways):
                 is_set = (first.line, first.setting) in registration.targets
-                targets.append(AddingTarget(criterion, key, tuple(settings), is_set))
+                targets.append(AddingTarget(criterion, title, key, tuple(settings), is_set))
         fixed = fixed_target(filling)
         if fixed and _adds_up(rules, [name for line in lines.values() for name in line.measures], fixed, ways):
-            targets.append(AddingTarget(criterion))
+            targets.append(AddingTarget(criterion, title))
     return targets
 
 
