@@ -10,11 +10,11 @@ import pytest
 import yaml
 from django.utils.timezone import localdate
 
-from covenant_rules_server.models import Figure, Publication, Round, Year
+from covenant_rules_server.models import Figure, Publication, Round, Sheet, Year
 
 from .people import account
 from .sample_years import UNITS, open_sample
-from .uploaded_tables import table
+from .uploaded_tables import lose_plugin, table
 
 pytestmark = [pytest.mark.slow, pytest.mark.usefixtures("any_database", "database")]
 
@@ -25,12 +25,14 @@ ASKED_AGAIN = "sẽ được hỏi lại"
 class Marked:
     """A bloc whose second row is cross-scored. All but a *late* juror have marked, and the office has filled in."""
 
-    def __init__(self, late=None):
+    def __init__(self, late=None, round_kind=Round.Kind.FINAL):
         self.head = account("thu-ky", (None, "admin", ""))
         self.bloc = self.head.open_year("Khối", covenant=table("Nhiệm vụ;70;", "Phối hợp;30;"))
         self.head.change("setup/units", {"names": "Xã A\nXã B\nXã C"})
         self.head.change("setup/criteria/2", {"way": "crossed"})
-        self.jurors = {unit: account(unit, (self.bloc.year, "unit", unit)).at(self.bloc.round) for unit in MARKS}
+        round_, _is_new = self.bloc.year.rounds.get_or_create(kind=round_kind)
+        self.head.at(round_)
+        self.jurors = {unit: account(unit, (self.bloc.year, "unit", unit)).at(round_) for unit in MARKS}
         for juror, mark in MARKS.items():
             if juror != late:
                 self.jurors[juror].submit("cross-scores", {f"value:{unit}/cham-2-{juror}": mark for unit in MARKS})
@@ -149,6 +151,24 @@ def test_a_proposal_says_nothing_of_marks_that_it_leaves_alone():
     year.appraise(*MARKS)
 
     assert "điểm chấm chéo" not in year.head.submit("setup/criteria/1", {"points": "75"}).text
+
+
+def test_a_proposal_says_nothing_of_the_marks_of_a_published_review():
+    year = Marked(round_kind=Round.Kind.MIDYEAR)
+    year.publish()
+
+    assert "điểm chấm chéo" not in year.propose_points("20").text
+
+
+def test_marks_stay_fixed_and_shown_when_their_edition_no_longer_loads():
+    year = Marked()
+    year.appraise(*MARKS)
+    marked_under = Sheet.objects.last()
+    year.head.change("setup/criteria/1", {"points": "75"})
+    year.send_back("xa-b")
+    lose_plugin(marked_under)
+
+    assert (year.reads_rivals(), year.mark("xa-b", "2")) == (True, "28")
 
 
 class Drawn:

@@ -1,5 +1,7 @@
 """Years that are opened from a few rows of a scoring table."""
 
+from covenant_rules_server.models import Sheet, Year, new_key
+
 from .people import account, upload
 
 HOURS = "Giờ giấc làm việc;10;Mỗi trường hợp vi phạm trừ 1 điểm"
@@ -24,3 +26,10 @@ def open_table(*rows):
     bloc = head.open_year("Khối", covenant=table(*rows))
     head.change("setup/units", {"names": "Xã A"})
     return head, bloc
+
+
+def lose_plugin(sheet):
+    """Leave an edition as after a restart without the plugin that gave it a rule."""
+    assert "core.graded" in sheet.covenant
+    Sheet.objects.filter(pk=sheet.pk).update(covenant=sheet.covenant.replace("core.graded", "gone.graded"))
+    Year.objects.update(cache_key=new_key())

@@ -32,6 +32,11 @@ class TableRow:
     words: str
     rule: Mapping[str, Any]
 
+    @property
+    def has_points(self) -> bool:
+        """Whether it has standard points, which a bonus lacks."""
+        return self.points != "0"
+
     def is_like(self, other: TableRow) -> bool:
         """Say whether two rows differ in their numbers at most."""
         return asdict(self) | {"id": ""} == asdict(other) | {"id": ""}
@@ -80,6 +85,11 @@ def as_uploaded(table: Rules, open_rows: Sequence[Mapping[str, Any]]) -> dict[st
     return {"rows": [asdict(row) for row in table_rows(table).values()], "open_rows": list(open_rows)}
 
 
+def without_row(uploaded: Mapping[str, Any], name: str) -> Mapping[str, Any]:
+    """Return what is stored of a table without the row whose number the head gives to a new criterion."""
+    return uploaded and {**uploaded, "rows": [row for row in uploaded["rows"] if row["id"] != name]}
+
+
 def last_table_of(year: Year, uploaded: Mapping[str, Any], present: Mapping[str, TableRow]) -> LastTable:
     """Return the table that was *uploaded* last, paired with the *present* rows. An added row has none."""
     if not uploaded:
@@ -103,7 +113,10 @@ def _from_editions(year: Year, present: Mapping[str, TableRow]) -> LastTable:
         open_rows += sheet.open_rows
         if len(rows) == len(present):
             continue
-        earlier = table_rows(stored_rules(bloc_year.cache_key, sheet.pk, 0)).values()
+        try:
+            earlier = table_rows(stored_rules(bloc_year.cache_key, sheet.pk, 0)).values()
+        except cr.CovenantError:  # it may need a plugin that is gone
+            continue
         for name in present.keys() - rows:
             row = present[name]
             if alike := [other for other in earlier if (other.title, other.words) == (row.title, row.words)]:
