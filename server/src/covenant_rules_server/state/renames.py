@@ -175,7 +175,11 @@ def _doubts(
         if old_id not in used or old_id in unchanged:
             continue
         candidates = _likeliest_first(labels_by_sort[sort_of(old_id)], new, old_id, meaning)
-        yield Doubt(kind, old_id, meaning.label, candidates, moved_to=pairs.get(old_id, ""))
+        # A count and entered points may have one title, and a figure of one is wrong as the other.
+        unlike = [new_id for new_id in candidates if new[new_id].counted_in[:1] != meaning.counted_in[:1]]
+        candidates |= {new_id: new[new_id].label_with_unit for new_id in unlike}
+        title = meaning.label_with_unit if unlike else meaning.label
+        yield Doubt(kind, old_id, title, candidates, moved_to=pairs.get(old_id, ""))
 
 
 def _likeliest_first(
