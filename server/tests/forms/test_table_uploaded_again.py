@@ -10,8 +10,8 @@ from covenant_rules_server.models import Proposal, Sheet, Year
 from covenant_rules_server.services.editions import draft_of
 from covenant_rules_server.state.snapshots import Snapshot
 
-from ..people import UNITS, Bloc, account
-from ..uploaded_tables import HOURS, TRAFFIC, confirm_all, table
+from ..people import UNITS, Bloc, account, upload
+from ..uploaded_tables import HOURS, TRAFFIC, confirm_all, lose_plugin, table
 
 pytestmark = [pytest.mark.slow, pytest.mark.usefixtures("any_database", "database")]
 
@@ -116,6 +116,53 @@ def test_new_points_move_the_highest_mark():
 
     marks = [office.covenant.measures[name] for name in office.covenant.jurors]
     assert ([mark.quantity.high for mark in marks], office.to_confirm()) == ([30, 30, 30], ["Phối hợp"])
+
+
+@pytest.mark.parametrize(("way", "total"), [("bonus", 42), ("penalty", 38)])
+def test_a_row_that_the_head_took_out_of_the_standard_points_stays_out(way, total):
+    office = Office(TASKS, "Vụ việc;5;")
+    office.edit(2, {"way": way, "points": "0", "each": "1", "at_most": "5"})
+    office.head.fill("xa-a", {"1": "40", office.key("Vụ việc"): "2"}, "theo sổ")
+
+    office.upload("Vụ việc;5;", TASKS)
+    assert (office.bloc.total("xa-a"), office.covenant.scale, office.to_confirm()) == (total, 45, [])
+    office.upload("Vụ việc;8;", TASKS)
+    assert (office.bloc.total("xa-a"), office.covenant.scale, office.to_confirm()) == (total, 45, ["Vụ việc"])
+
+
+def test_a_row_that_the_table_makes_a_penalty_is_read_anew():
+    office = Office(TASKS, HOURS)
+    confirm_all(office.head)
+    text = f"TT;Nội dung;Điểm;Cách chấm\nI;Việc chính;45;\n1;{TASKS}\nII;Điểm trừ;10;\n1;{HOURS}"
+    office.apply(office.head.submit("setup/upload", {"covenant": upload("bang.csv", text)}))
+    office.head.fill("xa-a", {office.key("Nhiệm vụ"): "40", office.key("Giờ giấc làm việc"): "2"}, "theo sổ")
+
+    assert office.bloc.total("xa-a") == 40 - 2 * 1
+
+
+def test_an_added_row_is_not_taken_for_the_removed_one_whose_number_it_got():
+    office = Office(TASKS, HELP)
+    office.edit(2, {"way": "removed"})
+    office.head.change("setup/criteria", {"name": "Giao lưu", "points": "20"})
+    office.upload(TASKS, HELP)
+
+    assert [criterion.title.vi for criterion in office.covenant.criteria] == ["Nhiệm vụ", "Phối hợp"]
+
+
+def test_a_stored_edition_that_no_longer_loads_holds_up_no_upload():
+    office = with_one_absence()
+    office.forget_the_table()
+    lose_plugin(Sheet.objects.first())
+    office.upload(MEETINGS, TASKS)
+
+    assert office.bloc.total("xa-a") == Fraction("44.5")
+
+
+def test_the_question_about_a_figure_tells_a_count_from_points():
+    office = with_one_absence()
+    page = office.head.submit("setup/upload", {"covenant": table(TASKS, "Dự họp;5;Do hội đồng xem xét")})
+
+    assert "“Dự họp (trường hợp)” nay là Dự họp (điểm)" in page.text
 
 
 def test_new_words_bring_their_own_rule():

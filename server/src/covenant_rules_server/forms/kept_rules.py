@@ -25,8 +25,8 @@ from covenant_rules_server.state.uploaded_table import LastTable, TableRow, last
 
 # Stored in the review of a criterion, and so in both languages.
 STILL_RIGHT = {
-    "vi": "dòng này của bảng đã khác trước, còn cách tính vẫn như đã sửa hoặc đã xác nhận; hãy xem nó còn đúng không",
-    "en": "this row of the table has changed, but the rule stays as it was edited or confirmed; check that it fits",
+    "vi": "bảng mới ghi dòng này khác đi, còn cách tính vẫn như đã sửa hoặc đã xác nhận; hãy xem nó còn đúng không",
+    "en": "the new table differs in this row, but the rule stays as it was edited or confirmed; check that it fits",
 }
 
 
@@ -35,7 +35,7 @@ class KeptRules:
     """The criteria that stay as the head has them.
 
     Attributes:
-        table: the old table, in which they have the points of the new one, and are marked where the head is asked.
+        table: the old table, in which they have their points from now on, and are marked where the head is asked.
         new_ids: the new id of each.
         open_rows: those of the new table that the head has not settled yet.
         confirmed: the new ids of those whose confirmation must be stored again, since its fingerprint held old ids.
@@ -70,7 +70,11 @@ def kept_rules(
         row, now, before = present[old_id], uploaded[new_id], last.rows.get(old_id)
         if now.words not in (row.words, (before or row).words):  # new words bring their own rule
             continue
-        has_new_points = now.points != row.points
+        # A bonus or penalty has no standard points, so having none is a part of the way of scoring.
+        is_other_way = now.has_points != row.has_points
+        if is_other_way and (before is None or before.has_points != now.has_points):  # by the table, not the head
+            continue
+        has_new_points = now.points != (before if before and is_other_way else row).points
         is_changed = has_new_points or _is_read_otherwise(before, now) or _asks(new_questions, new.nodes[new_id])
         is_edited = before is None or not row.is_like(before)
         # Entered points are no rule to keep. And the page's box asks for them in place of the rules that were read.
@@ -78,7 +82,7 @@ def kept_rules(
         is_open = _asks(still_open, old.nodes[old_id])
         if not is_edited and (has_no_rule_to_keep or is_open):
             continue
-        if has_new_points and not _take_points(old, old_id, new.nodes[new_id]["points"]):
+        if has_new_points and not is_other_way and not _take_points(old, old_id, new.nodes[new_id]["points"]):
             continue
         if is_changed:
             _ask_again(old.nodes[old_id], new.nodes[new_id])

@@ -7,6 +7,7 @@ from datetime import date
 from itertools import count
 from string import digits
 
+from attrs import evolve
 from django import forms
 from django.utils.translation import gettext_lazy as _
 
@@ -15,6 +16,7 @@ from covenant_rules_server.forms.fields import AMOUNT, ValueField
 from covenant_rules_server.forms.standard_points import set_points
 from covenant_rules_server.services.editions import Draft
 from covenant_rules_server.state.tables import Node, last_day, outline
+from covenant_rules_server.state.uploaded_table import without_row
 from covenant_rules_server.wording import printed_number
 
 
@@ -53,7 +55,8 @@ class NewCriterionForm(DraftForm):
         node = {"id": name, "title": typed["name"], "points": "0", "graded": "0.01"}
         siblings.append(node)
         set_points(self.covenant, node, typed["points"])
-        return self.with_covenant(self.covenant)
+        # The number may be that of a removed row, which the next upload must not take for this one.
+        return evolve(self.with_covenant(self.covenant), uploaded=without_row(self.draft.uploaded, name))
 
 
 def _next_number(siblings: list[Node], taken: Container[str]) -> str:
