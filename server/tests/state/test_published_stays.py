@@ -190,3 +190,12 @@ def test_publishing_a_review_again_settles_no_agreed_points_under_a_later_editio
     assert "/results/" in year.head.publish().url
     year.send_back(B)
     assert year.progress(A).undecided == ("agreed:2",)
+
+
+def test_a_proposal_names_the_agreed_points_that_a_correction_of_the_review_would_open():
+    year = june_with_agreed_points()
+    line = f"Xã A: Điểm do hội nghị thống nhất ở “{LATE}” phải được quyết định lại"
+    assert line in year.edit(LATE, way="declining", each=1)
+    assert "Sơ kết" not in year.change("upload", {"covenant": table({LATE: 20, WORK: 80})})
+    assert year.progress(A).is_settled
+    assert line in year.head.get(f"units/{B}").text

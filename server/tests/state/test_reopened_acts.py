@@ -174,3 +174,14 @@ def test_a_waiver_that_an_earlier_release_only_approved_is_watched_from_that_app
     assert year.progress(A).undecided == (waiver,)
     year.fill(A, {waiver: "có"})
     assert not year.progress(A).undecided
+
+
+def test_a_proposal_names_no_act_that_will_not_open_again():
+    year = with_cases(1, way="penalty")
+    year.clerk(A).fill(A, {year.key(LATE, "waiver"): "có"}, "do bão")
+    assert AGAIN not in year.edit(LATE, way="penalty", each=2)
+
+    year.fill("xa-b", {"agreed:2": 20})
+    year.merge(A, "xa-b")
+    assert AGAIN not in year.change(f"units/{A}/merger", {"former:xa-b": None})
+    assert not year.progress("xa-b").undecided
