@@ -8,6 +8,7 @@ import pytest
 from django.utils.timezone import localdate
 
 from covenant_rules_server.models import Round, Signature, Year
+from covenant_rules_server.state import results
 from covenant_rules_server.state.caching import clear_caches
 from covenant_rules_server.state.progress import late_units, progress_of_all
 from covenant_rules_server.state.snapshots import Snapshot
@@ -82,6 +83,16 @@ def test_the_links_of_the_warning_leave_a_leaver_without_rank_and_class():
 
     office.head.change("setup/units/an", {"unclassed": None})
     assert office.today()["binh"] == (95, "A")
+
+
+def test_a_leaver_who_is_entered_before_leaving_keeps_the_published_quarter():
+    office = Office(["an", "binh"], rhythm="q", classes=CLASSES)
+    first = office.close("q1", {"an": 80, "binh": 95})
+
+    office.at("q2").change("setup/units/binh", {"last": "2025-06-15", "because": "chuyển công tác", "unclassed": "on"})
+
+    assert results.positions(office.snapshot("q1"))["binh"].rank == 1
+    assert "Có thay đổi" not in office.head.get(first.url).text
 
 
 def test_nobody_waits_for_the_form_of_somebody_on_leave():
