@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Iterator, Sequence
+from fractions import Fraction
 from itertools import groupby
 from typing import Any
 
@@ -49,7 +50,8 @@ def rule_changes(old: Rules, new: Rules) -> Iterator[Difference]:
 
 def _total(rules: Rules) -> str:
     covenant = rules.bloc.covenant
-    return points(covenant.scale or sum(content.points for content in last_table(rules).bloc.covenant.contents))
+    contents = last_table(rules).bloc.covenant.contents
+    return points(covenant.scale or sum((content.points for content in contents), Fraction()))
 
 
 def _changed_rules(old: Rules, old_policy: Any, new: Rules, new_policy: Any) -> list[Difference]:
