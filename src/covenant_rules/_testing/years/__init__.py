@@ -2,6 +2,7 @@
 
 Start at `strategy.py`. It draws `covenant.py`, with its `lines.py` and their `sources.py`, then `registrations.py`,
 `reports.py`, and `policy.py` with its `facts.py`. `periods.py` and `period_rules.py` add periods that have classes.
+`dated_marks.py` takes out the conditions that the dates of a mark forbid.
 `figures.py`, `links.py` and `withholding.py` build on a finished year, which `year.py` loads or writes.
 
 All choices come from a `Tape` of bytes, so their order decides which year a seed gives. `tape.of` picks one option, and

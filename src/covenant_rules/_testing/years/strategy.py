@@ -13,6 +13,7 @@ from covenant_rules._engine.rules.registry import Registry
 from covenant_rules._engine.rules.sector import Sector
 from covenant_rules._testing.samples import Tape, tape_strategy
 from covenant_rules._testing.years.covenant import draw_covenant
+from covenant_rules._testing.years.dated_marks import replace_tests_of_dated_marks
 from covenant_rules._testing.years.decisions import without_void_decisions
 from covenant_rules._testing.years.drawing import Drawing, Feature
 from covenant_rules._testing.years.figures import (
@@ -126,6 +127,8 @@ def draw_year(  # noqa: PLR0913  (the options of `bloc_years`)
     if by_period:
         rows = [row for row in rows if is_asked_for(row, covenant, reporters)]
         awards = add_rules_for_periods(drawing, covenant, reporters, awards)
+    if awards and "periods" in covenant:
+        replace_tests_of_dated_marks(covenant, awards)
     year = BlocYear(covenant, registrations, awards, rows, tasks, registry)
     year = _with_rarer_features(drawing, year, linked=linked)
     if linked:
