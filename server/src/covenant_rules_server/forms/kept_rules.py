@@ -84,7 +84,9 @@ def kept_rules(
             continue
         if has_new_points and not is_other_way and not _take_points(old, old_id, new.nodes[new_id]["points"]):
             continue
-        if is_changed:
+        # Where a person enters the points before and after, other points alone leave no rule to confirm.
+        stays_entered = _is_entered(old, old_id) and _is_entered(new, new_id) and not is_other_way
+        if is_changed and (not stays_entered or _asks(new_questions, new.nodes[new_id])):
             _ask_again(old.nodes[old_id], new.nodes[new_id])
         elif new_id != old_id and not is_open and old.nodes[old_id].pop("review", None):
             confirmed.add(new_id)
