@@ -85,7 +85,8 @@ def kept_rules(
         if has_new_points and not is_other_way and not _take_points(old, old_id, new.nodes[new_id]["points"]):
             continue
         # Where a person enters the points before and after, other points alone leave no rule to confirm.
-        stays_entered = _is_entered(old, old_id) and _is_entered(new, new_id) and not is_other_way
+        has_jurors = not old.rules.bloc.covenant.jurors.keys().isdisjoint(old.read(old_id))
+        stays_entered = _is_entered(old, old_id) and _is_entered(new, new_id) and not (is_other_way or has_jurors)
         if is_changed and (not stays_entered or _asks(new_questions, new.nodes[new_id])):
             _ask_again(old.nodes[old_id], new.nodes[new_id])
         elif new_id != old_id and not is_open and old.nodes[old_id].pop("review", None):
