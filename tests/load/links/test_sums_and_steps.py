@@ -121,14 +121,16 @@ def test_a_quarter_of_exemption_adds_nothing_although_its_figure_stands():
 
 
 @pytest.mark.parametrize("rows", [WHOLE_YEAR, WHOLE_YEAR[2:]], ids=["stray figures", "blank"])
-@pytest.mark.parametrize(("period", "late"), [("q1..q4", 2 + 3), ("h1", 0)])
-def test_the_quarters_before_a_criterion_begins_add_nothing(rows, period, late):
+@pytest.mark.parametrize("period", ["q1..q4", "h1"])
+def test_the_quarters_before_a_criterion_begins_are_refused(rows, period):
     penalty = m.Line(penalty="core.per_case", with_={"each": 2}, at_most=30)
     from_july = m.Criterion("late", "Late", 0, lines=[penalty], valid=m.Dates(date(2026, 7, 1)))
     criteria = [m.Criterion("base", "Base", 50, rule="core.full"), from_july]
     covenant = cr.covenant_of("Table", criteria, periods=QUARTERS, measures={"late": COUNT})
 
-    assert total(linked(table(), source(rows, covenant), summing(period))) == 30 - 2 * late
+    with pytest.raises(cr.CovenantError, match="E588"):
+        linked(table(), source(rows, covenant), summing(period))
+    assert total(linked(table(), source(rows, covenant), summing("q3..q4"))) == 30 - 2 * (2 + 3)
 
 
 def test_an_awaited_quarter_leaves_a_range():
