@@ -73,6 +73,7 @@ def test_an_objection_to_a_cut_that_has_changed_since_is_asked_again():
 
 def test_a_unit_whose_form_is_open_objects_to_a_changed_mark_while_it_saves_a_figure():
     sample = open_sample("bloc", locks=False)
+    sample.people["a"].submit("cross-scores", {"value:b/mark-a": "25", "value:c/mark-a": "25"})
     sample.people["b"].submit("cross-scores", {"value:a/mark-b": "28"})
     for unit in ("b", "c"):
         sample.people["appraiser"].fill(unit, then="appraise")
