@@ -85,11 +85,12 @@ def test_a_covenant_keeps_two_rules_when_the_cell_of_one_runs_again(run, order):
     assert cr.evaluate(covenant, {"late": 1, "lost": 1}).points == 45 + 49
 
 
-def test_a_former_and_a_present_rule_in_one_covenant_are_refused(run):
-    rules = [run(RULE_CELL.format(each=each)).late for each in (5, 2)]
+@pytest.mark.parametrize("row", [m.Criterion, dict])
+def test_a_former_and_a_present_rule_in_one_covenant_are_refused(run, row):
+    rules = {f"c{each}": run(RULE_CELL.format(each=each)).late for each in (5, 2)}
 
     with pytest.raises(cr.CovenantError, match="P149"):
-        cr.covenant_of("C", [m.Criterion(f"c{number}", "T", 100, rule=rule) for number, rule in enumerate(rules)])
+        cr.covenant_of("C", [row(id=name, title="T", points=100, rule=rule) for name, rule in rules.items()])
 
 
 def test_a_measure_a_profile_and_a_ready_criterion_are_replaced_too(run):
