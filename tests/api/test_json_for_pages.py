@@ -112,6 +112,23 @@ def test_a_form_offers_only_figures_with_their_limits(complete):
     assert (fields["2.2.1"]["high"], fields["2.2.1"]["step"], fields["1.1"]["high"]) == ("10", "0.5", None)
 
 
+@pytest.mark.parametrize(("periods", "key"), [((), "mark"), (m.periods_of(2026, "quarter"), "mark@q2")])
+@pytest.mark.parametrize("measures", [{}, {"mark": m.Measure("Mark", "points", low=0, high=100, decimals=1)}])
+def test_a_field_has_the_limit_and_the_step_that_all_its_lines_take(periods, key, measures):
+    lines = [
+        m.Line(award="core.graded", with_={"step": 1}, from_={"given": "mark"}),
+        m.Line(bonus="core.graded", with_={"step": 1.5}, from_={"given": "mark"}, points=6),
+    ]
+    covenant = cr.covenant_of("C", [m.Criterion("1", "Row", 9, lines=lines)], measures=measures, periods=periods)
+    field = fields_of(cr.questions(cr.load(covenant), "an"))[key]
+
+    def is_taken(mark):
+        return all(each.severity != "error" for each in cr.check(covenant, reports=[{"unit": "an", key: mark}]))
+
+    assert (field["high"], field["step"]) == ("6", "3")
+    assert [mark for mark in (1, 1.5, 3, 6, 9) if is_taken(mark)] == [3, 6]
+
+
 def test_a_form_is_a_tuple_of_pages_that_can_be_copied():
     form = cr.questions(cr.load(cr.covenant_of("Covenant", TABLE)), "an", language="en")
 

@@ -2,17 +2,22 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterable, Iterator, Mapping
+from collections import defaultdict
+from collections.abc import Iterable, Iterator, Mapping, Sequence
 from fractions import Fraction
 from itertools import pairwise
+from math import gcd, lcm
 from typing import Any, Self
 
 from attrs import evolve
 
 from covenant_rules._common.language import Language
-from covenant_rules._engine.compiled.bloc import Bloc
+from covenant_rules._engine.compiled.bloc import Bloc, shared_covenant
 from covenant_rules._engine.compiled.covenant import Covenant
 from covenant_rules._engine.formula.quantity import UNBOUNDED_FIGURE, Quantity
+from covenant_rules._engine.formula.tree import Symbol
+from covenant_rules._engine.scoring.value_checks import value_checks
+from covenant_rules._load.tabular.vocabulary import Vocabulary
 lazy from covenant_rules._load.reports.form_layout import Page
 
 type Json = dict[str, Any]
@@ -57,12 +62,12 @@ class Form(tuple["Page", ...]):  # noqa: SLOT001  (a subclass of tuple can have 
         rows = [row for page in content_pages for row in page.rows if row.kind != "unit"]
         rows += _figures_among(last_rows)
         rows = [_reserved_for_jurors(row, covenant) for row in rows]
-        steps = _steps_by_measure(self._bloc, name_row.unit)
+        checked = _checked_values(self._bloc, name_row.unit)
         documents = {criterion.id: criterion.documents for criterion in covenant.criteria}
         return {
             "unit": name_row.unit,
             "title": name_row.title,
-            "rows": [_described(row, documents, steps, self._language) for row in rows],
+            "rows": [_described(row, documents, checked, self._language) for row in rows],
         }
 
 
@@ -85,29 +90,27 @@ def _figures_among(last_rows: list[Any]) -> Iterator[Any]:
             yield row
 
 
-def _steps_by_measure(bloc: Bloc, unit: str) -> dict[str, Fraction]:
-    """Return the steps in which the rules of *unit* take their figures, such as 0.5 for points with `graded: 0.5`."""
-    lines = list(bloc.covenant.lines)
-    for registration in bloc.registrations:
-        if unit in (registration.unit, *registration.merged_from):
-            lines += [line for filling in registration.slots.values() for line in filling.lines]
-    steps = {}
-    for source in (source for line in lines for source in line.sources.values()):
-        # A figure that is computed from measures has no name.
-        measure = getattr(source.node, "name", None)
-        if measure is not None and source.quantity.step is not None:
-            steps[measure] = source.quantity.step
-    return steps
+def _checked_values(bloc: Bloc, unit: str) -> dict[str, list[Quantity]]:
+    """Return by key what the lines of *unit* demand of a figure beyond its measure, such as a mark's step and limit."""
+    covenant = shared_covenant(bloc.covenant, Vocabulary.of(bloc).reporters[unit])
+    checked = defaultdict(list)
+    for check in value_checks(covenant):
+        if isinstance(check.node, Symbol):  # and no formula over several figures
+            checked[check.node.name].append(check.quantity)
+    return dict(checked)
 
 
 def _described(
-    row: Any, documents: Mapping[str, str | None], steps: Mapping[str, Fraction], language: Language
+    row: Any,
+    documents: Mapping[str, str | None],
+    checked: Mapping[str, Sequence[Quantity]],
+    language: Language,
 ) -> Json:
     """Return a row as plain data; only one that asks for a figure has a `field`."""
     field = None
     if row.is_asked:
-        measure, _, _period = row.key.partition("@")
-        field = {"key": row.key, **_allowed_values(row.quantity, steps.get(measure), language)}
+        allowed = _allowed_values(row.quantity, checked.get(row.key, ()), language)
+        field = {"key": row.key, **allowed}
     return {
         "kind": str(row.kind),
         "id": row.number,
@@ -120,8 +123,8 @@ def _described(
     }
 
 
-def _allowed_values(quantity: Quantity, step: Fraction | None, language: Language) -> Json:
-    """Return the unit of a figure with its choices, or else with its limits."""
+def _allowed_values(quantity: Quantity, checked: Sequence[Quantity], language: Language) -> Json:
+    """Return the unit of a figure with its choices, or else with limits that also meet all the *checked* ones."""
     choices = list(quantity.names)
     if quantity.unit == "yes_no":
         choices = [quantity.format(answer, language) for answer in (YES, NO)]
@@ -135,14 +138,28 @@ def _allowed_values(quantity: Quantity, step: Fraction | None, language: Languag
             "decimals": None,
         }
 
+    highs = [each.high for each in (quantity, *checked) if each.high is not None]
+    steps = [each.step for each in (quantity, *checked) if each.step is not None]
     return {
         "unit": str(quantity.unit),
         "choices": [],
         "low": _limit_text(quantity.low, quantity),
-        "high": _limit_text(quantity.high, quantity),
-        "step": _limit_text(step or quantity.step, quantity),
+        "high": _limit_text(min(highs, default=None), quantity),
+        "step": _limit_text(_common_step(steps), quantity),
         "decimals": None if quantity.unit == "date" else quantity.decimals,
     }
+
+
+def _common_step(steps: Sequence[Fraction]) -> Fraction | None:
+    """Return the least multiple of all *steps*; None without any.
+
+    >>> _common_step([Fraction(1, 2), Fraction(3, 4)])
+    Fraction(3, 2)
+    """
+    if not steps:
+        return None
+    numerator = lcm(*(step.numerator for step in steps))
+    return Fraction(numerator, gcd(*(step.denominator for step in steps)))
 
 
 def _limit_text(limit: Fraction | None, quantity: Quantity) -> str | None:
