@@ -54,6 +54,14 @@ def test_the_criteria_of_an_earlier_covenant_still_need_its_measures(rule):
     assert {error.code for error in errors_of(old.contents)} == {"E230"}
 
 
+def test_a_name_that_would_be_given_anyway_is_refused_with_a_help_that_works():
+    (error,) = errors_of([row("1.1", "bonus")])
+    covenant = cr.covenant_of("Covenant", [row(None, "bonus")])
+
+    assert "leave it out of `from`" in error.help("en")
+    assert cr.evaluate(covenant, {"1.1": 4, "bonus": 1.5}).points == 5.5
+
+
 def test_a_row_whose_id_has_an_ending_keeps_its_own_figure():
     other = m.Criterion("1.1-a", "Other", 2, graded=0.5)
     covenant = cr.covenant_of("Covenant", [other, row(None, "1.1-a")])
