@@ -21,6 +21,13 @@ def test_a_figure_is_found_by_row_and_key(reports, places):
     assert places_of(TABLE, reports) == {("reports", *place) for place in places}
 
 
+@pytest.mark.parametrize("period", [{}, {"period": ""}])
+def test_a_figure_without_its_period_is_found_in_its_own_row(period):
+    rows = [{"unit": "an", "period": "q1", "1.1": 80}, {"unit": "hoa", "1.1": 70, **period}]
+
+    assert places_of(TABLE, rows, periods=m.periods_of(2026, "quarter")) == {("reports", 1, "1.1")}
+
+
 def test_a_figure_of_a_period_keeps_its_key():
     rows = [{"unit": "an", "1.1@q1": 80, "1.1@q2": -5}]
 
