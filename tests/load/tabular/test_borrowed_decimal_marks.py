@@ -1,4 +1,4 @@
-"""A unit's figure does not depend on another unit's spelling without a warning."""
+"""A unit's figure does not depend on another unit's spelling without a warning, and in a program's rows never."""
 
 from fractions import Fraction
 
@@ -39,12 +39,36 @@ def about_marks(warnings):
         ({"decimals": 0}, ("12.345", "1"), "3,5", 12345, []),
     ],
 )
-def test_rows_and_frames_warn_where_the_mark_is_borrowed(measure, own, other, km, warnings):
+def test_frames_warn_where_the_mark_is_borrowed(measure, own, other, km, warnings):
     rows = [{"unit": "a", "km": own[0], "lanes": own[1]}, {"unit": "b", "km": "20", "lanes": other}]
 
-    bloc = cr.load(covenant(**measure), reports=rows)
+    bloc = cr.load(covenant(**measure), reports=pl.DataFrame(rows))
     scores = cr.score(cr.load(covenant(**measure)), pl.DataFrame(rows))
 
     assert bloc.reports[0].values["km"] == km
     assert about_marks(bloc.warnings) == warnings
     assert about_marks(scores.warnings) == warnings
+
+
+@pytest.mark.parametrize("other", ["3,5", "3.5"])
+@pytest.mark.parametrize(("measure", "typed"), [({}, "1.200"), ({}, "12,345"), ({"decimals": 2}, "1.250")])
+def test_another_unit_settles_no_figure_in_the_rows_of_a_program(measure, typed, other):
+    own = [{"unit": unit, "km": typed, "lanes": "1"} for unit in "ab"]
+    rows = [*own, {"unit": "c", "km": "20", "lanes": other}]
+
+    def errors_in(rows):
+        problems = cr.check(covenant(**measure), reports=rows)
+        return [(problem.code, problem.loc) for problem in problems if problem.severity == "error"]
+
+    assert errors_in(rows) == errors_in(own)
+    assert [loc for _, loc in errors_in(rows)] == [("reports", 0, "km"), ("reports", 1, "km")]
+    assert [cell.unit for cell in cr.score(cr.load(covenant(**measure)), rows).bad] == ["a", "b"]
+
+
+@pytest.mark.parametrize(
+    ("measure", "lanes", "km"), [({}, "1,5", 12345), ({"decimals": 0}, "1", 12345), ({"high": 100}, "1", "12.345")]
+)
+def test_a_row_that_is_clear_by_itself_is_read(measure, lanes, km):
+    rows = [{"unit": "a", "km": "12.345", "lanes": lanes}, {"unit": "b", "km": "20", "lanes": "3,5"}]
+
+    assert cr.load(covenant(**measure), reports=rows).reports[0].values["km"] == Fraction(km)
