@@ -108,3 +108,14 @@ def test_chunks_with_scales_of_their_own_get_the_same_scores(terms):
             return all_that_is_read(cr.score(covenant(**terms), table_of_floats(), decimals=None))
 
     assert scores(1) == scores(sys.maxsize)
+
+
+@pytest.mark.parametrize(("odd", "code"), [(1.0, "E156"), (9.5, "E156"), (2.0, "E158")])
+def test_a_packed_mark_keeps_its_limits_and_its_step(odd, code):
+    step = Fraction(3, 2) if code == "E158" else None
+    marks = Quantity(Unit.POINTS, low=Fraction(3, 2), high=Fraction(9), decimals=1, step=step)
+    column = pl.DataFrame({"x": [odd, *[1.5, 4.5, 9.0] * packing.MANY_CELLS]})
+
+    cells = read_cells(column, {"x": ColumnMeaning(Kind.MEASURE, "x", marks)}, lambda: None)
+
+    assert [(row, problem.code) for row, _, problem in cells.findings] == [(0, code)]
