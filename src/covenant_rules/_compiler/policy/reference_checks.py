@@ -9,7 +9,6 @@ from itertools import pairwise
 
 from attrs import evolve
 
-from covenant_rules._common.language import Text
 from covenant_rules._compiler.policy.context import RULE_SECTIONS, Context
 from covenant_rules._compiler.policy.references import references_in
 from covenant_rules._engine.awards.amounts import awaited_awards
@@ -24,7 +23,6 @@ PERIOD_NOT_NAMED = "E677"
 MONTHS_WITHOUT_YEAR = "E678"
 CIRCULAR_DEFINITION = "E872"
 WRITTEN_TWICE = "E885"
-SHARED_ID = "E898"
 NEVER_USED = "W871"
 
 _DEFINING_SECTIONS = {**RULE_SECTIONS, "ballots": "ballot", "reports": "report"}
@@ -33,7 +31,6 @@ _DEFINING_SECTIONS = {**RULE_SECTIONS, "ballots": "ballot", "reports": "report"}
 def check_names(context: Context) -> None:
     """Report ids that are defined twice or never used, and references in rules and facts that name nothing."""
     defined = _check_definitions(context)
-    _check_shared_ids(context)
     known = _known_names(context, defined)
     if not context.policy.periods:  # a month has the titles of the year's groups
         _check_titled_groups(context, known["group"])
@@ -66,19 +63,6 @@ def _check_definitions(context: Context) -> Mapping[str, list[str]]:
                 context.problems.add(NEVER_USED, (section, number, "id"), name=entry.id)
             defined[sort].append(entry.id)
     return defined
-
-
-def _check_shared_ids(context: Context) -> None:
-    """Report an id that rules of two sorts have under different titles, since papers find a title by the id alone."""
-    titles: dict[str, Text] = {}
-    for section in ("conditions", "vetoes", "classes", "awards", "elections"):
-        entries = getattr(context.shape, section)
-        for number, entry in enumerate(entries):
-            first = titles.get(entry.id, entry.title)
-            if first != entry.title:
-                at = (section, number, "id")
-                context.problems.add(SHARED_ID, at, id=entry.id, first=first, title=entry.title)
-        titles |= {entry.id: entry.title for entry in entries}
 
 
 def _check_titled_groups(context: Context, known: Collection[str]) -> None:
