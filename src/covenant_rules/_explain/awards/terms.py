@@ -84,7 +84,7 @@ class PolicyTerms:
     def veto(self, veto: Named) -> Iterator[str]:
         """Yield whom a veto strikes: "The veto “…” applies to a unit that …"."""
         match veto.when:
-            case [Marked("violation", (kind,))] if self.policy.title(kind) == veto.title:
+            case [Marked("violation", (kind,))] if self.policy.title(kind, "veto") == veto.title:
                 # The veto has the title of its one violation, so that is named only once.
                 yield self.sentence("veto_for_violation", veto.title)
             case _:
@@ -113,7 +113,7 @@ class PolicyTerms:
     def share(self, rule: ShareRule) -> Iterator[str]:
         """Yield how many of the people awarded must not be leaders."""
         least = least_share(rule.non_leaders)
-        yield self.sentence("non_leaders", rule.title, self._names(rule.of), least)
+        yield self.sentence("non_leaders", rule.title, self._names(rule.of, "award"), least)
         yield self.sentence(f"missed_{rule.missed}")
 
     def ballot(self, ballot: Ballot) -> Iterator[str]:
@@ -145,8 +145,8 @@ class PolicyTerms:
         all_of_them = condition_phrase(self.policy, AllOf(tuple(conditions)))
         return numbered_clauses(self.policy, all_of_them, noun)
 
-    def _names(self, names: Iterable[str], conjunction: str = "or") -> Fragment:
-        return series([Quoted(name, self.policy.title(name)) for name in names], conjunction)
+    def _names(self, names: Iterable[str], sort: str, conjunction: str = "or") -> Fragment:
+        return series([Quoted(name, self.policy.title(name, sort)) for name in names], conjunction)
 
     def _groups(self, names: Iterable[str], conjunction: str = "or") -> Fragment:
         return series([Quoted(name, self.policy.group_title(name)) for name in names], conjunction)
@@ -240,7 +240,8 @@ class PolicyTerms:
         order_key = f"order_{quota.order}"
         if quota.order is Order.POINTS and self.has_bonus:
             order_key = "order_points_with_bonus"
-        ballot_title = self.policy.title(quota.ballot or "")  # only the order by votes prints it
+        # Only the order by votes prints this.
+        ballot_title = self.policy.title(quota.ballot or "", "ballot")
         # "If more units qualify than there are places, they are chosen by rank, best first"
         yield self.sentence("selection", self._say(order_key, ballot_title))
         # "If units of equal rank outnumber the places left, …"
@@ -283,7 +284,7 @@ class PolicyTerms:
             yield self.sentence("at_least", quota.at_least)
         if donors := self._donors(rule):
             # "Any unused places of “Flag” are added to this limit"
-            yield self.sentence("inherited", self._names(donors, "and"))
+            yield self.sentence("inherited", self._names(donors, "award", "and"))
 
     def _amount(self, quota: Quota, amount: Amount) -> str:
         """Return the size of a quota, such as "2 units" or "20 % of the ranked units"."""
@@ -299,7 +300,8 @@ class PolicyTerms:
         if self.entrant_noun == "person" and base.kind in ("units", "ranked", "class"):
             terms = evolve(self, entrant_noun="unit")
         # The sentence may name a fixed number, or the classes, awards or groups that are counted.
-        names = self._groups(base.names) if base.kind == "group" else self._names(base.names)
+        sort = "class" if base.kind == "class" else "award"
+        names = self._groups(base.names) if base.kind == "group" else self._names(base.names, sort)
         return terms._say(f"of_{base.kind}", share, base.number or names)  # noqa: SLF001
 
     def _division(self, quota: Quota) -> Iterator[str]:

@@ -49,7 +49,7 @@ def remarks(conclusions: Conclusions) -> Iterator[Text]:
     policy = conclusions.policy
     for conflict in conclusions.conflicts:
         units = Text.joined(", ", (names[unit] for unit in conflict.registered))
-        title = policy.title(conflict.award)
+        title = policy.title(conflict.award, "award")
         yield word("awards.conflict").filled(
             len(conflict.registered), title, conflict.places, units
         )
@@ -164,7 +164,7 @@ def why_lines(conclusions: Conclusions, verdict: Verdict, language: Language) ->
 def _why_lines(grounds: Grounds, verdict: Verdict, language: Language) -> list[str]:
     """Return a line such as "Flag — Hòa Lợi: NO", each reason after ✓, ✗ or ?, the stage, and the source."""
     conclusions = grounds.conclusions
-    title = conclusions.policy.title(verdict.name)
+    title = conclusions.policy.title(verdict.name, verdict.sort)
     name = grounds.names[verdict.who]
     state = say(f"awards.{verdict.state}", language).upper()
     lines = [f"{title.in_(language)} — {name.in_(language)}: {state}"]

@@ -112,7 +112,7 @@ class _LinkedTerms:
         policy = self.year.standings.bloc.awards
         if link.take in (shapes.Take.CLASS, shapes.Take.AWARD) and policy is not None:
             # These classes or awards. With `among`, it counts the unit's people who have them: "the leaders with …".
-            titles = Text.joined(", ", map(policy.title, link.of))
+            titles = Text.joined(", ", (policy.title(name, link.take) for name in link.of))
             return word(f"links.{link.among}").filled(titles) if link.among else titles
         if link.take is shapes.Take.FIGURE:
             title = measure_title(covenant, link.of[0])

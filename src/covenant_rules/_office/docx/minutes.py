@@ -83,7 +83,7 @@ def _ballots(year: Year) -> Iterator[str]:
         if count.votes and count.source.strip():
             results.append(year.say("count_note", count.source.strip().rstrip(".")))
         present = "……" if count.present is None else count.present
-        heading = year.say("ballot", policy.title(ballot.id), present)
+        heading = year.say("ballot", policy.title(ballot.id, "ballot"), present)
         if count.votes and not had_quorum(ballot, count):
             heading = say("awards.no_quorum", year.language, heading)
         yield "; ".join([heading, *details, *results])

@@ -478,7 +478,7 @@ class Year:
         for award, units in (policy.year.registered or {}).items():
             names = [self.names[who] for who in units if who in self.names]
             if names:
-                yield policy.title(award).in_(self.language), names
+                yield policy.title(award, "award").in_(self.language), names
 
     def member(self, unit: str) -> Member:
         """Return what the office says of a unit."""
