@@ -10,6 +10,8 @@ from collections.abc import Iterable, Iterator, Sequence, Sized
 from itertools import islice
 from pathlib import Path
 
+from attrs import evolve
+
 from covenant_rules._common.diagnostics import CovenantError, Diagnostic, Span, diagnostic
 from covenant_rules._common.language import fold_for_search
 from covenant_rules._compiler.documents.in_memory import Given
@@ -220,6 +222,7 @@ def _read_frame(
     if bloc is None:
         read_frame(frame, file_name)
         return ()
+    was_frame = is_frame(frame)
     frame = normalise_frame(frame, Vocabulary.of(bloc))
     if has_columns(frame):
         table = report_table(frame, file_name, Vocabulary.of(bloc), problems)
@@ -230,6 +233,8 @@ def _read_frame(
                 return cells
         frame = table
     grid = read_frame(frame, file_name)
+    if was_frame:
+        grid = evolve(grid, was_frame=True)
     return _search_tables([grid], file_name, bloc, problems)
 
 

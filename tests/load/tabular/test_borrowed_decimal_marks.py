@@ -72,3 +72,34 @@ def test_a_row_that_is_clear_by_itself_is_read(measure, lanes, km):
     rows = [{"unit": "a", "km": "12.345", "lanes": lanes}, {"unit": "b", "km": "20", "lanes": "3,5"}]
 
     assert cr.load(covenant(**measure), reports=rows).reports[0].values["km"] == Fraction(km)
+
+
+def test_a_frame_of_pandas_with_a_mixed_column_is_one_table():
+    frame = pl.DataFrame({"unit": ["a", "b"], "lanes": ["1", "3,5"]}).to_pandas().assign(km=["12.345", 20])
+
+    bloc = cr.load(covenant(), reports=frame)
+
+    assert bloc.reports[0].values["km"] == 12345
+    assert about_marks(bloc.warnings) == ["W168"]
+
+
+@pytest.mark.parametrize("other", ["3,5", "3.5"])
+def test_another_unit_settles_no_agreed_points_in_the_rows_of_a_program(other):
+    marked = cr.covenant_of("Marks", [cr.Criterion("work", "Work", 1000, graded=0.5)])
+
+    def rows(points):
+        return [{"unit": "a", "agreed:work": points, "note": "Meeting"}, {"unit": "b", "work": other}]
+
+    with pytest.raises(cr.CovenantError, match=r"1\.000"):
+        cr.load(marked, reports=rows("1.000"))
+    assert cr.load(marked, reports=rows("26.125")).reports[0].stated["work"] == Fraction("26.125")
+
+
+@pytest.mark.parametrize(("own", "refused"), [("1200", ["a"]), ("1200,5", [])])
+def test_another_unit_settles_no_target_in_the_rows_of_a_program(own, refused):
+    roads = cr.Criterion("km", "Roads", 10, rule="core.achievement", with_={"target": "registered"})
+    rows = [{"unit": "a", "km": own, "target:km.target": "2.000"}, {"unit": "b", "km": "3,5", "target:km.target": "4"}]
+
+    scores = cr.score(cr.load(cr.covenant_of("Roads", [roads])), rows)
+
+    assert [cell.unit for cell in scores.bad] == refused
