@@ -103,3 +103,13 @@ def test_another_unit_settles_no_target_in_the_rows_of_a_program(own, refused):
     scores = cr.score(cr.load(cr.covenant_of("Roads", [roads])), rows)
 
     assert [cell.unit for cell in scores.bad] == refused
+
+
+@pytest.mark.parametrize(("typed", "refused"), [("1.500", ["a"]), ("26.125", []), ("1500", [])])
+def test_another_unit_settles_no_entered_points_in_the_rows_of_a_program(typed, refused):
+    work = cr.Criterion("work", "Work", 2000, rule="core.percentage")
+    rows = [{"unit": "a", "points:work": typed}, {"unit": "b", "work": "35.5"}]
+
+    scores = cr.score(cr.load(cr.covenant_of("Work", [work])), rows)
+
+    assert [cell.unit for cell in scores.bad] == refused
