@@ -12,6 +12,7 @@ import covenant_rules as cr
 HEAD = ("TT", "Nội dung", "Điểm chuẩn", "Cách chấm")
 WAITS = "E984"
 ENTERED = (100, 3, 3)
+BONUSES = [("1", "Có mô hình mới", 3), ("2", "Có sáng kiến cấp tỉnh", 3)]
 PENALTIES = [("1", "Báo cáo", 30, "Mỗi báo cáo chậm trừ 1 điểm"), ("2", "Hội họp", 30, "Mỗi lần vắng trừ 1 điểm")]
 
 
@@ -52,6 +53,7 @@ def total(covenant, figures):
         ("Điểm thưởng (tối đa 5 điểm/tháng)", 100 + 5),
         ("Điểm thưởng (mỗi đơn vị không quá 5 điểm)", 100 + 5),
         ("Điểm thưởng (mỗi cá nhân không quá 5 điểm)", 100 + 5),
+        ("Điểm trừ cho mỗi lần vi phạm (tổng không quá 5 điểm)", 100 - 5),
     ],
 )
 def test_a_cap_among_other_words_waits_and_then_limits_what_it_names(title, once_confirmed):
@@ -72,8 +74,11 @@ def test_a_cap_among_other_words_waits_and_then_limits_what_it_names(title, once
         (section("Điểm thưởng (5 điểm)", 10), "is not applied"),
         (section("Điểm thưởng (tối đa 5 điểm, mỗi nội dung không quá 3 điểm)"), "is not applied"),
         (section("Điểm cộng, điểm trừ", second="Vắng họp"), "a bonus or a penalty"),
+        (section("Điểm thưởng (không quá năm điểm)"), "is not applied"),
+        (section("Điểm thưởng", "5%"), "the cap of 5 points"),
+        (section("Phong trào (hệ số 2)"), "is not applied"),
     ],
-    ids=range(9),
+    ids=range(12),
 )
 def test_entered_points_wait_for_their_cap_or_sign(table, doubt):
     assert doubt in doubts(table)
@@ -82,7 +87,13 @@ def test_entered_points_wait_for_their_cap_or_sign(table, doubt):
 
 @pytest.mark.parametrize(
     ("title", "points"),
-    [("Điểm thưởng (tối đa 5 điểm)", ""), ("Điểm thưởng (5 điểm)", ""), ("Điểm thưởng (5%)", 5), ("Điểm thưởng", 5)],
+    [
+        ("Điểm thưởng (tối đa 5 điểm)", ""),
+        ("Điểm thưởng (tối đa 5)", ""),
+        ("Điểm thưởng (5 điểm)", ""),
+        ("Điểm thưởng (5%)", 5),
+        ("Điểm thưởng", 5),
+    ],
 )
 def test_a_bare_heading_with_its_points_stays_settled(title, points):
     table = section(title, points)
@@ -200,3 +211,16 @@ def test_a_corrected_row_keeps_the_doubt_about_its_heading(tmp_path):
     book.refresh("en")
     assert "“Điểm thưởng (5%)” is not applied" in book.shown("3")["state"]
     assert book.load().covenant._added_bands == ("3",)
+
+
+@pytest.mark.parametrize("header", ["Cách chấm", "Ghi chú"])
+def test_a_cap_beside_a_heading_of_bonuses_waits_and_then_limits_them(header):
+    rows = [("I", "Nhiệm vụ", 100), ("II", "Điểm thưởng", "", "Không quá 5 điểm"), *BONUSES]
+    covenant = definition(as_csv([(*HEAD[:3], header), *rows]))
+    assert total(covenant, ENTERED) == WAITS
+    assert total(confirmed(covenant), ENTERED) == 100 + 5
+
+
+def test_a_note_that_repeats_the_points_of_its_row_changes_nothing():
+    rows = [("I", "Nhiệm vụ", 100, "Tối đa 100 điểm"), ("II", "Điểm thưởng", 5, "Tối đa 5 điểm"), *BONUSES]
+    assert total(definition(as_csv([(*HEAD[:3], "Ghi chú"), *rows])), ENTERED) == 100 + 5

@@ -15,6 +15,7 @@ from covenant_rules._load.rule_text.vocabulary import read_number
 N = r"(?<![\d/])(?<!\d[.,])((?<!\d )[13]/[24](?!\d)|\d{1,9}+(?:[.,]\d{1,6}+)?+)"
 # `điểm` (points) after a number, but not in `1/2 điểm chuẩn` (half of the standard points).
 _OF_POINTS = r"\s*(?:điểm|đ\b)(?<!/\d điểm(?= (?:chuẩn|của|tối|tiêu|mục|nội)))"
+_AT_MOST = r"tối đa|không (?:được )?(?:vượt )?quá|≤"  # at most, no more than
 # After the words of a heading, `(tối đa 10 điểm)` (at most 10 points) and `(nếu có)` (if any) name no cause.
 _NO_CAUSE = r"(?:[\W\d]|tối đa|không quá|trừ|cộng|điểm|đ|nếu có)*"
 # `như sau:` (as follows), or `trong các trường hợp` (in these cases), perhaps before a bracket or `/1 lần` (each time).
@@ -54,6 +55,10 @@ PATTERNS = FrozenDict(
         ),
         # Any word for a limit: “-10 points (at most)”.
         "up_to": Pattern(r"tối đa|không quá|\bđến\b", "-10 điểm (tối đa)"),
+        # Words for an upper limit, whatever follows them: “no more than five points”.
+        "at_most": Pattern(_AT_MOST, "không quá năm điểm"),
+        # A factor: “Political tasks (factor 2)”.
+        "factor": Pattern(r"hệ số:? \d", "Nhiệm vụ chính trị (hệ số 2)"),
         # An amount for each case: “-1 point each time”.
         "per": Pattern(r"\d\s*(?:điểm|đ)?\s*/\s*(?:0?1\s)?\s*[^\W\d]|\bmỗi\b", "-1 điểm/lần"),
         # All bonuses or penalties together: “Note: the penalties of part a1 total no more than 1.5 points”.

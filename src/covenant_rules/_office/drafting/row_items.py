@@ -22,7 +22,7 @@ from covenant_rules._load.scoring_tables.header import Hint
 from covenant_rules._load.scoring_tables.numbering import Label, split_label
 from covenant_rules._load.scoring_tables.printed import match_points, parse_figure
 from covenant_rules._load.scoring_tables.rows import PrintedRow, with_whole_title
-from covenant_rules._load.scoring_tables.words import says
+from covenant_rules._load.scoring_tables.words import number, says
 from covenant_rules._load.tabular.labels import is_signature
 from covenant_rules._office.drafting.items import MAX_RULE_TEXT, Item
 
@@ -159,6 +159,7 @@ def _item_as_printed(name: str, row: PrintedRow) -> Item:
         unread_points=_figure(row.points_text) if row.points is None else "",
         group_level=row.group_level,
         is_cut=max(len(row.text), len(row.cell(columns.method))) > MAX_RULE_TEXT,
+        is_percent="%" in row.points_text,
         is_total=row.is_total,
         is_wide=row.is_wide,
         is_section=row.number == 0,  # row 0 is the caption above a table
@@ -255,9 +256,11 @@ def _words_about_points(row: PrintedRow) -> Iterator[tuple[int, str]]:
         if column in known_columns or _is_bare_rate(row, column):
             continue
         header = fold_for_search(" ".join(table.headers.get(column, ())))
-        # A note such as `Trừ 2 điểm/lần` (2 points off each time) looks like a cell of points, but is a rule.
-        is_rate_in_notes = re.search(_NOTES, header) and re.search(_RATE, text)
-        if (is_wording(text) or is_rate_in_notes) and _bears_on_points(text, header, row.points):
+        # A note such as `Trừ 2 điểm/lần` (2 points off each time) or `Không quá 5 điểm` (at most 5 points) looks
+        # like a cell of points, but is a rule. One that only repeats the row's points is none.
+        is_cap = says("cap", text) and number(text) != row.points
+        is_rule_in_notes = re.search(_NOTES, header) and (re.search(_RATE, text) or is_cap)
+        if (is_wording(text) or is_rule_in_notes) and _bears_on_points(text, header, row.points):
             yield column, text
 
 
