@@ -5,7 +5,7 @@ import pytest
 from tests.load.rule_review.review_worksheet import Workbook
 from tests.load.rule_text.drawn_rules import CORE
 from tests.load.rule_text.worded import confirmed
-from tests.office.drafting.tables import as_csv
+from tests.office.drafting.tables import as_csv, as_docx
 
 import covenant_rules as cr
 
@@ -224,3 +224,55 @@ def test_a_cap_beside_a_heading_of_bonuses_waits_and_then_limits_them(header):
 def test_a_note_that_repeats_the_points_of_its_row_changes_nothing():
     rows = [("I", "Nhiệm vụ", 100, "Tối đa 100 điểm"), ("II", "Điểm thưởng", 5, "Tối đa 5 điểm"), *BONUSES]
     assert total(definition(as_csv([(*HEAD[:3], "Ghi chú"), *rows])), ENTERED) == 100 + 5
+
+
+TASKS = [HEAD, ("I", "Nhiệm vụ", 100), ("II", "Điểm thưởng")]
+TOTAL = ("", "Tổng cộng", 100)
+CAP = "Ghi chú: Tổng điểm thưởng không quá 5 điểm"
+
+
+def padded(rows):
+    return [(*row, "", "")[:4] for row in rows]
+
+
+@pytest.mark.parametrize("last_rows", [[("", CAP)], [("", CAP), TOTAL], [TOTAL, ("", CAP)]], ids=range(3))
+def test_a_cap_that_closes_the_bonuses_waits_and_then_limits_them(last_rows):
+    covenant = definition(as_csv([*TASKS, *BONUSES, *last_rows]))
+    assert total(covenant, ENTERED) == WAITS
+    assert total(confirmed(covenant), ENTERED) == 100 + 5
+
+
+@pytest.mark.parametrize(
+    "blocks",
+    [
+        [[TOTAL], CAP],
+        [[TOTAL], "Lưu ý: Điểm thưởng tối đa không quá 5% tổng số điểm chuẩn."],
+        [[TOTAL], "Tổng điểm của mỗi đơn vị (kể cả điểm thưởng) không vượt quá 100 điểm."],
+        [[("", "Tổng điểm thưởng không quá 5% tổng điểm"), TOTAL]],
+        [[("", "Tổng cộng (điểm thưởng không quá 5 điểm)", 100)]],
+        [[("III", "Báo cáo", 10), ("", "Tổng cộng", 110), ("", CAP)]],
+    ],
+    ids=range(6),
+)
+def test_entered_bonuses_wait_for_a_cap_that_stands_apart_from_them(blocks):
+    last_rows, *paragraphs = blocks
+    covenant = definition(as_docx(padded([*TASKS, *BONUSES, *last_rows]), *paragraphs))
+    bloc = cr.load(covenant, registry=CORE, reports=[{"unit": "a", "Có mô hình mới": 3}])
+    assert or_refusal(lambda: cr.score(bloc)) == WAITS
+
+
+def test_a_cap_in_the_total_of_the_column_of_penalties_is_questioned():
+    rows = [("TT", "Nội dung", "Điểm chuẩn", "Điểm trừ"), ("1", "Báo cáo", 30, 3), ("2", "Hội họp", 30, 3)]
+    assert "sum of the rows" in doubts(as_csv([*rows, ("", "Tổng cộng", 60, "tối đa 5")]))
+    assert "sum of the rows" not in doubts(as_csv([*rows, ("", "Tổng cộng", 60, 6)]))
+
+
+def test_a_paragraph_that_repeats_the_cap_of_the_heading_holds_up_nothing():
+    rows = [*TASKS[:2], ("II", "Điểm thưởng", 5), *BONUSES, ("", "Tổng điểm tối đa (chưa tính điểm thưởng)", 100)]
+    assert total(definition(as_docx(padded(rows), CAP)), ENTERED) == 100 + 5
+
+
+def test_a_cap_under_each_bonus_stays_with_its_row():
+    own_cap = ("", "Tổng điểm thưởng không quá 3 điểm")
+    covenant = definition(as_csv([*TASKS, BONUSES[0], own_cap, BONUSES[1], own_cap]))
+    assert total(confirmed(covenant), ENTERED) == 100 + 2 * 3

@@ -6,6 +6,7 @@ Start at `draft.py`, which works in this order:
 2. `totals.py` builds the *outline*, the tree of those rows: by their numbers (`outline.py`), and then by their sums
    (`arithmetic.py`, `signs.py`, `regrouping.py`). The Vietnamese cues are in `_load/scoring_tables/words.py`.
 3. `stated_once.py` carries a rule to all of its rows, and `outside_text.py` finds the rules around the table.
+   `loose_caps.py` finds the caps that stand apart from the rows which they limit.
 4. `definition.py` makes the contents and criteria. `criteria.py` reads each rule from its words (`rule_text.py`) and
    cells (`printed_amounts.py`), `guesses.py` checks it, and `reviews.py` flags what a person must confirm.
 5. `writing.py` writes the YAML, and `perfect_unit.py` checks that it loads and which total it gives.

@@ -40,6 +40,7 @@ from covenant_rules._office.drafting.definition import DefinitionBuilder, Passag
 from covenant_rules._office.drafting.documents import add_documents
 from covenant_rules._office.drafting.heading import document_title, lists_results, year_of
 from covenant_rules._office.drafting.items import Item
+from covenant_rules._office.drafting.loose_caps import capped_effects, caps_in_rows
 from covenant_rules._office.drafting.outside_text import (
     OutsideRule,
     mentions_of_points,
@@ -362,6 +363,9 @@ def _build_contents(
     # This is asked before the words outside the table add measures of their own.
     table_scores_something = builder.asks_anything
     contents += builder.further_content(list(_passages(candidate, builder, outside)))
+    loose_caps = [(rule.text, effect) for rule in outside for effect in capped_effects(rule.text)]
+    for words, effect in [*caps_in_rows(builder.root, candidate.items), *loose_caps]:
+        builder.question_loose_cap(words, effect, contents)
     add_documents(candidate, builder.drafted)
     if builder.line_count > MAX_LINES:
         raise ReportError(diagnostic(TOO_MANY_ROWS, Span(name, 1, 1), limit=MAX_LINES))

@@ -12,6 +12,7 @@ from covenant_rules._load.rule_text.plans import AGAINST_PLAN, PERCENT_OF_PLAN, 
 from covenant_rules._load.rule_text.vocabulary import search_pattern
 from covenant_rules._load.scoring_tables.table import ScoringTable
 from covenant_rules._load.scoring_tables.words import Effect, says
+from covenant_rules._office.drafting.loose_caps import capped_effects
 from covenant_rules._office.drafting.selection import captions
 
 MIN_SENTENCE_WORDS = 5
@@ -75,7 +76,7 @@ def rules_outside(tables: Sequence[ScoringTable]) -> Iterator[OutsideRule]:
             seen.add(text)
             effects = _effects(text)  # `nộp chậm trừ 1 điểm` (a late report takes 1 point)
             # `Tổng điểm trừ không quá 5 điểm` (the penalties total at most 5 points)
-            is_cap = says("cap", text) and says("cap_of_all", text)
+            is_cap = bool(capped_effects(text)) or (says("cap", text) and says("cap_of_all", text))
             if text.endswith(tuple(headings)):
                 is_cap = False  # the outline reads the limit in the heading of a table
             if effects or is_cap or _is_about_points(text):

@@ -21,6 +21,7 @@ from covenant_rules._office.drafting.arithmetic import (
     settle_choices,
 )
 from covenant_rules._office.drafting.items import Item, Question, question_about
+from covenant_rules._office.drafting.loose_caps import lift_closing_caps
 from covenant_rules._office.drafting.outline import Total, outline_by_numbers
 from covenant_rules._office.drafting.regrouping import Regrouper
 from covenant_rules._office.drafting.signs import (
@@ -93,6 +94,7 @@ def build_outline(items: Sequence[Item], regrouper: Regrouper) -> Outline:
     for section in root.children:
         _bound_rates(section)
     attach_rules(root)
+    lift_closing_caps(root)
     questions += [question_about(item, "regrouped") for item in dict.fromkeys(regrouper.regrouped)]
     return Outline(root, _remove_title_row(root, total), tuple(questions))
 
