@@ -276,3 +276,18 @@ def test_a_cap_under_each_bonus_stays_with_its_row():
     own_cap = ("", "Tổng điểm thưởng không quá 3 điểm")
     covenant = definition(as_csv([*TASKS, BONUSES[0], own_cap, BONUSES[1], own_cap]))
     assert total(confirmed(covenant), ENTERED) == 100 + 2 * 3
+
+
+@pytest.mark.parametrize("title", ["Điểm bị trừ", "Nhóm điểm trừ", "Quy định điểm trừ", "Tiêu chí trừ"])
+def test_faults_under_a_heading_in_other_words_earn_no_points_unasked(title):
+    table = section(title, second="Có cán bộ bị kỷ luật")
+    assert "a bonus or a penalty" in doubts(table)
+    assert total(definition(table), ENTERED) == WAITS
+
+
+@pytest.mark.parametrize(
+    ("title", "last_row"),
+    [("Phòng trừ sâu bệnh", ()), ("Phong trào (chưa tính điểm trừ)", ()), ("Nhóm điểm cộng", ("", "Tổng cộng", 106))],
+)
+def test_a_section_of_standard_points_is_not_asked_for_its_sign(title, last_row):
+    assert "a bonus or a penalty" not in doubts(as_csv([*TASKS[:2], ("II", title), *BONUSES, last_row]))

@@ -117,6 +117,12 @@ PATTERNS = FrozenDict(
             r"|\(điểm (?:thưởng|cộng|trừ)\)$",
             "Các trường hợp bị trừ điểm",
         ),
+        # A title that may head bonuses or penalties, in other words than those above: “Points that are taken”.
+        "may_adjust": Pattern(
+            r"^[^(]*(?:điểm (?:bị |được )?(?:trừ|phạt|thưởng|cộng(?! đồng))|(?:trừ|cộng) điểm)\b"
+            r"|^(?:các )?(?:tiêu chí|nội dung|phần|khoản) (?:bị )?trừ\W*$",
+            "Điểm bị trừ",
+        ),
         # Any statement of points: “not issued: 0”.
         "figure": Pattern(
             rf"{N}{_OF_POINTS}|: ?{N}\.?(?:$|\n)|không (?:được |cho |tính |có |đánh giá chấm )điểm(?! dưới)"

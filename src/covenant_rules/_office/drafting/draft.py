@@ -55,6 +55,7 @@ from covenant_rules._office.drafting.perfect_unit import (
 from covenant_rules._office.drafting.row_items import columns_with_bare_rate, unread_rules
 from covenant_rules._office.drafting.rule_text import printed_words
 from covenant_rules._office.drafting.selection import TOO_MANY_ROWS, Candidate, select_tables
+from covenant_rules._office.drafting.signs import question_unsigned_sections
 from covenant_rules._office.drafting.skipped_columns import keep_skipped_words
 from covenant_rules._office.drafting.stated_once import assign_units, carry_rules, units_by_row
 from covenant_rules._office.drafting.totals import Outline
@@ -284,7 +285,11 @@ def _build_draft(
     title = document_title(candidate.tables[0].preamble) or stem
 
     # Write the covenant.
-    questions = [*outline.questions, *question_added_bands(outline.root)]
+    questions = [
+        *outline.questions,
+        *question_added_bands(outline.root),
+        *question_unsigned_sections(outline.root),
+    ]
     loads = loads_alone if checks_each else None
     builder = DefinitionBuilder(
         outline.root, title, reads_rules=rules, questions=questions, loads=loads
