@@ -5,6 +5,7 @@ import json
 import pytest
 from tests.load.rule_review.review_worksheet import Workbook
 from tests.load.rule_text.drawn_rules import CORE
+from tests.office.drafting.tables import as_csv
 
 import covenant_rules as cr
 
@@ -74,3 +75,23 @@ def test_a_workbook_of_an_earlier_release_reads_as_it_did(book, cells, points):
     del key["shown_only"]
     book.review("1", key=json.dumps(key), **cells)
     assert points_for_three_cases(book) == points
+
+
+def test_a_bonus_or_penalty_that_is_left_to_a_person_keeps_its_maximum(tmp_path):
+    rows = [
+        ("TT", "Nội dung", "Điểm chuẩn", "Cách chấm"),
+        ("I", "Nhiệm vụ", 100),
+        ("II", "Điểm thưởng"),
+        ("1", "Mô hình", 3, "Mỗi mô hình cộng 1 điểm"),
+        ("2", "Sáng kiến", "2,5", "Tùy mức độ cho từ 1 đến 2,5 điểm"),
+        ("3", "Có giải cấp tỉnh", "+2"),
+        ("III", "Điểm trừ"),
+        ("4", "Hội họp", 4, "Mỗi lần vắng trừ 1 điểm"),
+        ("5", "Báo cáo", "", "Mỗi báo cáo chậm trừ 1 điểm"),
+    ]
+    book = Workbook.of_table(tmp_path, as_csv(rows))
+    for number in "12345":
+        book.review(number, state="Entered by a person")
+    _, *criteria = book.load().covenant.criteria
+    lines = [(line.rule.id, line.points) for criterion in criteria for line in criterion.lines]
+    assert lines == [("core.graded", most) for most in (3, 2.5, 2, 4, 999)]
