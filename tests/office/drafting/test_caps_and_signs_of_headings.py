@@ -291,3 +291,12 @@ def test_faults_under_a_heading_in_other_words_earn_no_points_unasked(title):
 )
 def test_a_section_of_standard_points_is_not_asked_for_its_sign(title, last_row):
     assert "a bonus or a penalty" not in doubts(as_csv([*TASKS[:2], ("II", title), *BONUSES, last_row]))
+
+
+@pytest.mark.parametrize("text", ["A person enters the bonus, from 0 to 3 points.", "Mỗi mô hình cộng 1 điểm"])
+def test_another_wording_keeps_the_doubt_about_the_heading(text):
+    covenant = definition(section("Điểm thưởng (5%)"))
+    for number in "23":
+        covenant = cr.apply_wording(covenant, number, text)
+    bloc = cr.load(covenant, registry=CORE, reports=[{"unit": "a", "measure": "points:2", "value": 3}])
+    assert or_refusal(lambda: cr.score(bloc)) == WAITS

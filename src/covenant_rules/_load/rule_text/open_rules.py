@@ -15,6 +15,8 @@ from covenant_rules._common.language import Text, word
 NO_RULES = frozenset({"core.graded", "core.full"})
 # `review.read` of a rule that was typed in words into a workbook of 0.26.0 or earlier.
 TYPED = "typed"
+# `drafting.points_wait`, as it is stored since 0.27.0: “nothing is scored until this is confirmed”.
+POINTS_WAIT = "chưa xác nhận thì chưa chấm được, kể cả với điểm ghi sẵn"
 _TYPED_IN_YAML = re.compile(rf"^(?: +review:\n)? +read: {TYPED}\n", re.MULTILINE)
 
 
@@ -35,6 +37,27 @@ def from_words() -> Text:
 def stored_reason(reason: Text) -> dict[str, str]:
     """Return *reason* as `review.open` stores it."""
     return {"vi": reason.vi, "en": reason.en}
+
+
+def reason_of(stored: str | Mapping[str, str] | None) -> Text | None:
+    """Return the reason that `review.open` has *stored*, if any."""
+    if not stored:
+        return None
+    if isinstance(stored, str):
+        return Text.same(stored)
+    return Text(vi=stored.get("vi") or stored["en"], en=stored.get("en") or stored["vi"])
+
+
+def keep_doubt_of_sum(review: dict[str, Any], earlier: object) -> None:
+    """Add to *review* the reason of an *earlier* review of its row, if that held up entered points.
+
+    Another rule in the row does not settle its sign, its heading's cap or the bands beside it.
+    """
+    stored = earlier.get("open") if isinstance(earlier, Mapping) else None
+    old = reason_of(stored) if isinstance(stored, Mapping) else None
+    new = reason_of(review.get("open"))
+    if old and POINTS_WAIT in old.vi and not (new and POINTS_WAIT in new.vi):
+        review["open"] = stored_reason(Text.joined("; ", [new, old]) if new else old)
 
 
 def without_typed_marks(yaml_text: str) -> str:
