@@ -300,3 +300,18 @@ def test_another_wording_keeps_the_doubt_about_the_heading(text):
         covenant = cr.apply_wording(covenant, number, text)
     bloc = cr.load(covenant, registry=CORE, reports=[{"unit": "a", "measure": "points:2", "value": 3}])
     assert or_refusal(lambda: cr.score(bloc)) == WAITS
+
+
+@pytest.mark.parametrize(
+    ("heading", "last_rows", "limits"),
+    [
+        (("II", "Điểm thưởng", 10), [("", CAP)], {"bonus": 10}),
+        (("II", "Điểm thưởng"), [("", "Tổng điểm thưởng của mục 2 không quá 2 điểm")], {}),
+    ],
+    ids=range(2),
+)
+def test_a_closing_cap_that_may_be_for_one_row_is_only_questioned(heading, last_rows, limits):
+    table = as_csv([*TASKS[:2], heading, *BONUSES, *last_rows])
+    _, bonuses = definition(table)["contents"]
+    assert (bonuses.get("limits", {}), len(bonuses["criteria"])) == (limits, len(BONUSES))
+    assert "sum of the rows" in doubts(table)

@@ -8,7 +8,7 @@ from __future__ import annotations
 from collections.abc import Iterator, Sequence
 from itertools import takewhile
 
-from covenant_rules._load.scoring_tables.words import Effect, says
+from covenant_rules._load.scoring_tables.words import PATTERNS, Effect, says
 from covenant_rules._office.drafting.items import Item
 
 
@@ -28,13 +28,21 @@ def lift_closing_caps(root: Item) -> None:
     """Move a cap that closes a section of bonuses or penalties from under its last row to the section itself.
 
     That is `Tổng điểm thưởng không quá 5 điểm` (bonuses total at most 5 points) at the end of `Điểm thưởng`.
+    It stays if the section prints a cap already, since it may then be for the last row.
     """
     for section in root.children:
         for remark in _closing_remarks(section):
-            is_own_cap = capped_effects(remark.text) == [section.sign] and says("cap", remark.text)
-            if is_own_cap and remark.parent and not says("amount", remark.text):
+            if remark.parent and not section.limit and _caps(remark.text, section):
                 remark.parent.children.remove(remark)
                 section.add(remark)
+
+
+def _caps(text: str, section: Item) -> bool:
+    """Say whether *text* only limits, in points, what *section* gives or takes, and names no row by its number."""
+    common_cap = PATTERNS["cap_of_all"].search(text)
+    names_row = bool(common_cap and common_cap["where"])
+    is_only_cap = says("cap", text) and not says("amount", text)
+    return is_only_cap and not names_row and capped_effects(text) == [section.sign]
 
 
 def caps_in_rows(root: Item, items: Sequence[Item]) -> Iterator[tuple[str, Effect]]:
