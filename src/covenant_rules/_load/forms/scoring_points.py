@@ -10,7 +10,7 @@ gives, and there the score is that figure.
 from __future__ import annotations
 
 import re
-from collections.abc import Collection, Iterator, Mapping, Sequence
+from collections.abc import Collection, Container, Iterator, Mapping, Sequence
 from fractions import Fraction
 
 from attrs import define, evolve, field
@@ -90,6 +90,7 @@ class ColumnReader:
     """Reads the scores of one unit at one stage.
 
     *columns* says in which column each table has them, and *points* collects what each node has earned.
+    *dropped* has the ids of what the unit is not scored by: another post's parts, and those of another period.
     *capped* has the parts of each content after its caps.
     *list_signs* has the sign that a heading such as “Điểm trừ” (penalties) gives to itself and to its list.
     *counted* has the scores that count for each criterion, with their signs.
@@ -103,6 +104,7 @@ class ColumnReader:
     scorer: Scorer
     unit_title: Text
     problems: list[Diagnostic]
+    dropped: Container[str]
     points: dict[Node, Fraction] = field(factory=dict)
     capped: dict[Node, Parts] = field(factory=dict)
     list_signs: dict[PrintedRow, int] = field(factory=dict)
@@ -131,10 +133,11 @@ class ColumnReader:
                     left_empty.append(node)
                 else:
                     cells[node] = list(self._read_criterion(node, node.item))
-        if left_empty:
-            self._report_missing(left_empty)
+        not_asked = [node for node in left_empty if node.item.id in self.dropped]
+        if missing := [node for node in left_empty if node not in not_asked]:
+            self._report_missing(missing)
         # The sums in the table give no cells. They are only compared with what the criteria add up to.
-        self._add_up([node for node in nodes if node not in stated_contents])
+        self._add_up([node for node in nodes if node not in stated_contents], not_asked)
         self._check_totals(nodes)
         self._report_doubtful(nodes)
         self._report_refusals(cells)
@@ -476,9 +479,10 @@ class ColumnReader:
 
     # Sums
 
-    def _add_up(self, nodes: Sequence[Node]) -> None:
+    def _add_up(self, nodes: Sequence[Node], not_asked: Container[Node]) -> None:
         """Note in `points` what each heading and content comes to, and compare that with the sum on its row."""
-        for parent, criteria in _criteria_by_parent(nodes).items():
+        for parent, all_criteria in _criteria_by_parent(nodes).items():
+            criteria = [node for node in all_criteria if node not in not_asked]
             content = parent.item if isinstance(parent.item, Content) else None
             if not all(node in self.points for node in criteria):
                 continue  # one is empty, exempt or wrong
@@ -557,10 +561,16 @@ class ColumnReader:
             for heading, parts in _criteria_by_parent(nodes).items()
             if heading.parents
             and not self.is_confirmed(heading)
-            and sum(part.item.points for part in parts) != heading.item.points
+            and not self._make_up(heading, parts)
             for part in parts
             if self.points.get(part) and part in self.matching.rows
         }
+
+    def _make_up(self, heading: Node, parts: Sequence[Node]) -> bool:
+        """Say whether the standard of *heading* is that of all its *parts*, or of those that the unit is scored by."""
+        own_parts = [part for part in parts if part.item.id not in self.dropped]
+        sums = (sum(part.item.points for part in group) for group in (parts, own_parts))
+        return heading.item.points in sums
 
     def is_confirmed(self, node: Node) -> bool:
         """Say whether a written sum that includes *node* agrees with the reading."""

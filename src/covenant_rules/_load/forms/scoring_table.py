@@ -17,6 +17,9 @@ from covenant_rules._common.diagnostics import Diagnostic, diagnostic
 from covenant_rules._common.language import Text, fold_for_search
 from covenant_rules._engine.compiled.bloc import Bloc
 from covenant_rules._engine.compiled.covenant import Covenant, Criterion, Effect
+from covenant_rules._engine.compiled.dated_criteria import parts_out_of_force
+from covenant_rules._engine.compiled.posts import parts_of_other_posts
+from covenant_rules._engine.model.terms import NotApplicable
 from covenant_rules._load.forms.scoring_columns import (
     Scorer,
     numeric_columns,
@@ -293,9 +296,24 @@ def _read_copy(
             return
         title = registered.get(unit, Text.same(unit))
         resolved = Scorer(unit, scorer.stage, period)
-        readers.append(ColumnReader(covenant, matching, columns, resolved, title, problems))
+        dropped = _dropped_parts(resolved, vocabulary)
+        readers.append(
+            ColumnReader(covenant, matching, columns, resolved, title, problems, dropped)
+        )
         yield from readers[-1].read()
     problems += _check_uncounted_amounts(matching, readers)
+
+
+def _dropped_parts(scorer: Scorer, vocabulary: Vocabulary) -> frozenset[str]:
+    """Return the ids of the contents and criteria that are another post's, or not in force, in a column's period."""
+    covenant = vocabulary.covenant
+    period = scorer.period or None
+    if period not in covenant.period_ids:  # the report is refused for that
+        return frozenset()
+    registration = vocabulary.reporters.get(scorer.unit)
+    post = registration.posts.get(period, "") if registration else ""
+    of_other_posts = parts_of_other_posts(covenant, post, (NotApplicable.DROP,))
+    return of_other_posts | parts_out_of_force(covenant, period)
 
 
 def _check_names(table: ScoringTable, vocabulary: Vocabulary) -> Iterator[Diagnostic]:

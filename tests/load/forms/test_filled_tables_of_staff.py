@@ -1,0 +1,73 @@
+"""A filled table is read by the criteria of its person's post and its period. Expected values are model-labelled."""
+
+from datetime import date
+
+import pytest
+from tests.office.drafting.tables import as_csv
+
+import covenant_rules as cr
+from covenant_rules import model as m
+
+HEAD = ("TT", "Nội dung", "Điểm chuẩn", "Tự chấm")
+CONDUCT = ("1", "Đạo đức", 30, 28)
+DATES = (m.Dates(last=date(2026, 3, 31)), m.Dates(date(2026, 4, 1)))
+
+
+def by_post(criteria, **keys):
+    """Return a year in which criterion 2 is a leader's, and Minh is a clerk, who has criterion 3."""
+    covenant = cr.covenant_of("Staff", criteria, posts={"leader": ["2"], "clerk": ["3"]}, **keys)
+    return covenant, [m.Registration("minh", "Minh", post="clerk")]
+
+
+def by_date(criteria, **keys):
+    """Return a year of quarters."""
+    covenant = cr.covenant_of("Staff", criteria, periods=m.periods_of(2026, "quarter"), **keys)
+    return covenant, [m.Registration("minh", "Minh")]
+
+
+def alternatives(year, second_title, points=70):
+    """Return Conduct, and two criteria of which Minh has only the second in the second quarter."""
+    first, second = ({"valid": dates} if year is by_date else {} for dates in DATES)
+    return [
+        m.Criterion("1", "Đạo đức", 30, graded=1),
+        m.Criterion("2", "Điều hành", 70, graded=1, **first),
+        m.Criterion("3", second_title, points, graded=1, **second),
+    ]
+
+
+@pytest.fixture(params=[by_post, by_date])
+def year(request):
+    return request.param
+
+
+@pytest.fixture
+def read(year, tmp_path):
+    def read_table(criteria, *rows, **keys):
+        """Return Minh's total, and the codes of the warnings about his table."""
+        covenant, people = year(criteria, **keys)
+        period = "q2" if year is by_date else None
+        caption = [("Họ và tên: Minh",), *([("Kỳ: Quý 2",)] if period else [])]
+        (tmp_path / "phieu.csv").write_bytes(as_csv([*caption, HEAD, CONDUCT, *rows]))
+        bloc = cr.load(covenant, registrations=people, reports=tmp_path)
+        codes = [warning.code for warning in bloc.warnings if warning.code.startswith("W9")]
+        return cr.score(bloc, period=period)["minh"].total, codes
+
+    return read_table
+
+
+def test_a_row_that_does_not_apply_may_be_empty(year, read):
+    rows = [("2", "Điều hành", 70, ""), ("3", "Chuyên môn", 70, 60)]
+    assert read(alternatives(year, "Chuyên môn"), *rows) == (28 + 60, [])
+
+
+def test_the_written_total_is_checked_without_that_row(year, read):
+    rows = [("2", "Điều hành", 70, ""), ("3", "Chuyên môn", 70, 60), ("", "Tổng cộng", 100, 98)]
+    with pytest.raises(cr.CovenantError, match="E938"):
+        read(alternatives(year, "Chuyên môn"), *rows)
+
+
+def test_the_parts_of_a_heading_make_up_its_standard_without_that_row(year, read):
+    conduct, *others = alternatives(year, "Chuyên môn")
+    criteria = [conduct, m.Criterion("II", "Nhiệm vụ", 70, criteria=others)]
+    rows = [("II", "Nhiệm vụ", 70, ""), ("2", "Điều hành", 70, ""), ("3", "Chuyên môn", 70, 60)]
+    assert read(criteria, *rows) == (28 + 60, [])
