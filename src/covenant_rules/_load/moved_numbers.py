@@ -93,7 +93,7 @@ def criterion_references(value: object, path: PathKey) -> Iterator[tuple[str, Pa
     elif isinstance(value, list | tuple):
         for position, inner in enumerate(value):
             yield from criterion_references(inner, (*path, position))
-    elif keys[-2:] in _NAMING_PATHS or keys[-1:] == ("veto",):
+    elif keys[-2:] in _NAMING_PATHS or keys[-1:] == ("veto",) or keys[:1] == ("posts",):
         yield str(value), path
 
 

@@ -79,6 +79,15 @@ def test_a_content_of_two_posts_keeps_its_standard_beside_one_that_changes():
         assert "Results: 42 of 70 points" in standings["lan"].ledger.text("en")
 
 
+def test_next_year_drops_an_ended_criterion_of_a_content_that_a_post_lists():
+    leading = m.Content("1", "Leading", 100, [mark("team", 100, valid=OLD), mark("plans", 100, valid=NEW)])
+    working = m.Content("2", "Working", 100, [mark("work", 100)])
+    covenant = cr.covenant_of("Staff 2026", [leading, working], posts={"leader": ["1"], "clerk": ["2"]}, **YEAR)
+
+    following = cr.load(cr.next_year(cr.load(covenant))["covenant"]).covenant
+    assert [criterion.id for criterion in following.criteria] == ["plans", "work"]
+
+
 def test_next_year_keeps_the_figure_from_which_an_unused_measure_is_computed():
     ended = m.Criterion("work", "Work", 100, rule="core.percentage", from_={"value": "done"}, valid=OLD)
     measures = {

@@ -143,6 +143,15 @@ def test_a_moved_number_is_told_with_the_new_one(year):
     assert warning.message("en").startswith("“Báo cáo” has become number 4")
 
 
+def test_a_post_does_not_take_over_the_criterion_that_got_its_number(year):
+    general = year[GENERAL]
+    general.cells.append([None, "clerk: [3]\nleader: [5]", "posts"])
+    year.exchange("3", "4")
+    (warning,) = warnings_of(year, "E934")
+    assert warning.message("en").startswith("“Báo cáo” has become number 4")
+    assert warning.span.within == f"General!B{general.cells.max_row}"
+
+
 def test_the_column_of_a_deleted_criterion_is_to_be_deleted(year):
     year[CRITERIA].cut(4, 1)
     year.type(CRITERIA, "id", "2", {"id": "1", "points": 40})
