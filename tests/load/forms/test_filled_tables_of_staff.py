@@ -7,21 +7,22 @@ from tests.office.drafting.tables import as_csv
 
 import covenant_rules as cr
 from covenant_rules import model as m
+from covenant_rules._common.semantics import undoing
 
 HEAD = ("TT", "Nội dung", "Điểm chuẩn", "Tự chấm")
 CONDUCT = ("1", "Đạo đức", 30, 28)
 DATES = (m.Dates(last=date(2026, 3, 31)), m.Dates(date(2026, 4, 1)))
 
 
-def by_post(criteria, **keys):
+def by_post(criteria):
     """Return a year in which criterion 2 is a leader's, and Minh is a clerk, who has criterion 3."""
-    covenant = cr.covenant_of("Staff", criteria, posts={"leader": ["2"], "clerk": ["3"]}, **keys)
+    covenant = cr.covenant_of("Staff", criteria, posts={"leader": ["2"], "clerk": ["3"]})
     return covenant, [m.Registration("minh", "Minh", post="clerk")]
 
 
-def by_date(criteria, **keys):
+def by_date(criteria):
     """Return a year of quarters."""
-    covenant = cr.covenant_of("Staff", criteria, periods=m.periods_of(2026, "quarter"), **keys)
+    covenant = cr.covenant_of("Staff", criteria, periods=m.periods_of(2026, "quarter"))
     return covenant, [m.Registration("minh", "Minh")]
 
 
@@ -42,9 +43,9 @@ def year(request):
 
 @pytest.fixture
 def read(year, tmp_path):
-    def read_table(criteria, *rows, **keys):
+    def read_table(criteria, *rows):
         """Return Minh's total, and the codes of the warnings about his table."""
-        covenant, people = year(criteria, **keys)
+        covenant, people = year(criteria)
         period = "q2" if year is by_date else None
         caption = [("Họ và tên: Minh",), *([("Kỳ: Quý 2",)] if period else [])]
         (tmp_path / "phieu.csv").write_bytes(as_csv([*caption, HEAD, CONDUCT, *rows]))
@@ -71,3 +72,20 @@ def test_the_parts_of_a_heading_make_up_its_standard_without_that_row(year, read
     criteria = [conduct, m.Criterion("II", "Nhiệm vụ", 70, criteria=others)]
     rows = [("II", "Nhiệm vụ", 70, ""), ("2", "Điều hành", 70, ""), ("3", "Chuyên môn", 70, 60)]
     assert read(criteria, *rows) == (28 + 60, [])
+
+
+def test_a_title_of_two_criteria_means_the_one_that_applies(year, read):
+    criteria = alternatives(year, "Điều hành")
+    row = ("2", "Điều hành", 70, 60)
+    assert read(criteria, row) == (28 + 60, [])
+    with undoing(["scores-go-to-the-criterion-that-applies"]):
+        assert read(criteria, row) == (None, ["W956"])
+
+
+def test_the_printed_standard_is_held_against_the_criterion_that_applies(year, read):
+    rest = {"valid": DATES[1]} if year is by_date else {}
+    criteria = [*alternatives(year, "Điều hành", 50), m.Criterion("4", "Học tập", 20, graded=1, **rest)]
+    learning = ("3", "Học tập", 20, 15)
+    assert read(criteria, ("2", "Điều hành", 50, 45), learning) == (28 + 45 + 15, [])
+    with pytest.raises(cr.CovenantError, match="E949"):
+        read(criteria, ("2", "Điều hành", 70, 45), learning)

@@ -56,6 +56,7 @@ IN_SOURCES = {
     "subtotal-of-a-list-is-no-score",
     "part-is-no-penalty",
     "appraisers-are-no-units",
+    "scores-go-to-the-criterion-that-applies",
     "unit-keeps-its-days",
 }
 

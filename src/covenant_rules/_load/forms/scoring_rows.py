@@ -13,7 +13,7 @@ from functools import cache
 from itertools import takewhile
 from typing import Any
 
-from attrs import frozen
+from attrs import evolve, frozen
 
 from covenant_rules._common.memo import once_per_value
 from covenant_rules._common.names import name_key
@@ -108,6 +108,32 @@ def match_rows(rows: Sequence[PrintedRow], covenant: Covenant) -> Matching:
             if not is_remark:
                 matching.in_order.append(None)
     return matching
+
+
+def with_own_namesakes(matching: Matching, covenant: Covenant, dropped: Container[str]) -> Matching:
+    """Give the row of each *dropped* criterion to one with its title and heading that applies, if that has no row.
+
+    A table prints "Tiến độ" (progress) once, while the covenant has one until June and another from July.
+    """
+    if not dropped or undone("scores-go-to-the-criterion-that-applies"):
+        return matching
+    criteria = [node for node in nodes_of(covenant) if node.is_criterion]
+    without_row = [
+        node for node in criteria if node not in matching.rows and node.item.id not in dropped
+    ]
+    own: dict[Node, Node] = {}
+    for node in criteria:
+        if node in matching.rows and node.item.id in dropped:
+            for other in without_row:
+                if (other.title_key, other.parents) == (node.title_key, node.parents):
+                    own[node] = other
+                    without_row.remove(other)
+                    break
+    return evolve(
+        matching,
+        rows={own.get(node, node): row for node, row in matching.rows.items()},
+        details={own.get(node, node): rows for node, rows in matching.details.items()},
+    )
 
 
 def unplaced_namesakes(matching: Matching, covenant: Covenant) -> list[Node]:

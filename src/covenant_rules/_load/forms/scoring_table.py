@@ -33,6 +33,7 @@ from covenant_rules._load.forms.scoring_rows import (
     nodes_of,
     row_title_key,
     unplaced_namesakes,
+    with_own_namesakes,
 )
 from covenant_rules._load.scoring_tables.header import Hint, hint_of
 from covenant_rules._load.scoring_tables.printed import match_points
@@ -272,7 +273,6 @@ def _read_copy(
         return
     problems += _check_names(_first_table(copy), vocabulary)
     problems += _check_standard_as_scores(_first_table(copy), matching, vocabulary)
-    problems += _check_changed_rows(matching)
     problems += _namesake_warnings(matching, covenant)
     periods_used = [scorer.period or caption.period for scorer, _ in filled]
     needs_caption = not all(scorer.period for scorer, _ in filled)
@@ -280,6 +280,7 @@ def _read_copy(
         caption.doubts, periods_used, location, vocabulary, needs_caption=needs_caption
     )
     readers = []
+    matchings: list[Matching] = []
     for (scorer, _), columns in filled.items():
         name = scorer.unit or caption.unit
         unit = vocabulary.unit(name) or name
@@ -297,11 +298,14 @@ def _read_copy(
         title = registered.get(unit, Text.same(unit))
         resolved = Scorer(unit, scorer.stage, period)
         dropped = _dropped_parts(resolved, vocabulary)
-        readers.append(
-            ColumnReader(covenant, matching, columns, resolved, title, problems, dropped)
-        )
+        own = with_own_namesakes(matching, covenant, dropped)
+        if own not in matchings:  # most tables have one for all columns
+            matchings.append(own)
+            problems += _check_changed_rows(own)
+        readers.append(ColumnReader(covenant, own, columns, resolved, title, problems, dropped))
         yield from readers[-1].read()
-    problems += _check_uncounted_amounts(matching, readers)
+    for own in matchings:
+        problems += _check_uncounted_amounts(own, [one for one in readers if one.matching == own])
 
 
 def _dropped_parts(scorer: Scorer, vocabulary: Vocabulary) -> frozenset[str]:
