@@ -315,3 +315,17 @@ def test_a_closing_cap_that_may_be_for_one_row_is_only_questioned(heading, last_
     _, bonuses = definition(table)["contents"]
     assert (bonuses.get("limits", {}), len(bonuses["criteria"])) == (limits, len(BONUSES))
     assert "sum of the rows" in doubts(table)
+
+
+@pytest.mark.parametrize(
+    ("last_row", "paragraph"),
+    [
+        (("", "Tổng điểm (chưa tính điểm thưởng) tối đa 100 điểm", 100), ""),
+        (("", "Tổng cộng", 100), "Minh chứng điểm thưởng gửi về khối không quá 15 ngày sau khi nhận."),
+        (("", "Tổng cộng", 100), "Xét cả điểm thưởng, số đơn vị xuất sắc không quá 20% tổng số đơn vị."),
+    ],
+    ids=range(3),
+)
+def test_a_limit_of_something_else_holds_up_no_bonus(last_row, paragraph):
+    rows = [*TASKS[:2], ("II", "Điểm thưởng", 5), *BONUSES, last_row]
+    assert total(definition(as_docx(padded(rows), paragraph)), ENTERED) == 100 + 5

@@ -16,8 +16,12 @@ N = r"(?<![\d/])(?<!\d[.,])((?<!\d )[13]/[24](?!\d)|\d{1,9}+(?:[.,]\d{1,6}+)?+)"
 # `điểm` (points) after a number, but not in `1/2 điểm chuẩn` (half of the standard points).
 _OF_POINTS = r"\s*(?:điểm|đ\b)(?<!/\d điểm(?= (?:chuẩn|của|tối|tiêu|mục|nội)))"
 _AT_MOST = r"tối đa|không (?:được )?(?:vượt )?quá|≤"  # at most, no more than
-# A limit with a number, later in the same sentence.
-_LIMIT_FOLLOWS = rf"[^.;\n]{{0,80}}?(?:{_AT_MOST})[^.;\n\d]{{0,20}}\d"
+# A number that is no amount of points: `5 ngày` (5 days), `20% tổng số đơn vị` (20 % of the units).
+_DAYS_OR_UNITS = r"\d+ ?%? ?(?:tổng )?(?:số )?(?:ngày|đơn vị|tập thể|cá nhân|người)"
+# A limit with any other number, later in the same sentence.
+_LIMIT_FOLLOWS = rf"[^.;\n]{{0,80}}?(?:{_AT_MOST})[^.;\n\d]{{0,20}}(?!{_DAYS_OR_UNITS})\d"
+# Not after `chưa tính` or `không kể` (not counting), where the limit is that of the other points.
+_COUNTED = r"(?<!chưa tính )(?<!không tính )(?<!chưa kể )(?<!không kể )"
 # After the words of a heading, `(tối đa 10 điểm)` (at most 10 points) and `(nếu có)` (if any) name no cause.
 _NO_CAUSE = r"(?:[\W\d]|tối đa|không quá|trừ|cộng|điểm|đ|nếu có)*"
 # `như sau:` (as follows), or `trong các trường hợp` (in these cases), perhaps before a bracket or `/1 lần` (each time).
@@ -71,9 +75,12 @@ PATTERNS = FrozenDict(
         ),
         # Bonuses or penalties and then their limit, in points or not: “bonuses total no more than 5 %”.
         "cap_of_bonuses": Pattern(
-            rf"điểm (?:thưởng|cộng(?! đồng)|trừ, cộng)\b{_LIMIT_FOLLOWS}", "tổng điểm thưởng không quá 5%"
+            rf"{_COUNTED}điểm (?:thưởng|cộng(?! đồng)|trừ, cộng)\b{_LIMIT_FOLLOWS}",
+            "tổng điểm thưởng không quá 5%",
         ),
-        "cap_of_penalties": Pattern(rf"điểm (?:cộng, )?trừ\b{_LIMIT_FOLLOWS}", "điểm trừ tối đa là 10"),
+        "cap_of_penalties": Pattern(
+            rf"{_COUNTED}điểm (?:cộng, )?trừ\b{_LIMIT_FOLLOWS}", "điểm trừ tối đa là 10"
+        ),
         # “reaching 90 % or more”
         "threshold": Pattern(
             r"\d ?%|(?:ít nhất|tối thiểu|[≥≤]) ?\d|\d[^.;:]{0,60}\btrở (?:lên|xuống)", "đạt từ 90% trở lên"
