@@ -329,3 +329,10 @@ def test_a_closing_cap_that_may_be_for_one_row_is_only_questioned(heading, last_
 def test_a_limit_of_something_else_holds_up_no_bonus(last_row, paragraph):
     rows = [*TASKS[:2], ("II", "Điểm thưởng", 5), *BONUSES, last_row]
     assert total(definition(as_docx(padded(rows), paragraph)), ENTERED) == 100 + 5
+
+
+def test_a_cap_for_each_row_beside_their_heading_is_no_further_bonus():
+    table = as_csv([*TASKS[:2], ("II", "Điểm thưởng", "", "Mỗi nội dung không quá 3 điểm"), *BONUSES])
+    assert "“Mỗi nội dung không quá 3 điểm” is not applied" in doubts(table)
+    assert total(definition(table), ENTERED) == WAITS
+    assert total(confirmed(definition(table)), ENTERED) == 100 + 2 * 3
