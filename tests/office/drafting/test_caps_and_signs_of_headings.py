@@ -336,3 +336,10 @@ def test_a_cap_for_each_row_beside_their_heading_is_no_further_bonus():
     assert "“Mỗi nội dung không quá 3 điểm” is not applied" in doubts(table)
     assert total(definition(table), ENTERED) == WAITS
     assert total(confirmed(definition(table)), ENTERED) == 100 + 2 * 3
+
+
+@pytest.mark.parametrize("order", [(3, 2, 1, 0), (1, 0, 2, 3)])
+def test_headings_are_found_by_numbers_to_the_right_of_the_titles(order):
+    rows = padded([HEAD, ("I", "Nhiệm vụ", 60), *PENALTIES, ("II", "Điểm thưởng", 5), *BONUSES])
+    covenant = definition(as_csv([[row[column] for column in order] for row in rows]))
+    assert total(confirmed(covenant), (1, 2, 3, 3)) == 60 - 1 - 2 + 5

@@ -169,11 +169,12 @@ def _entries(table: ScoringTable, number: int) -> list[_Entry]:
     entries = []
     previous_column = 0
     for position, column in enumerate(_text_columns(cells, columns) or [columns.text], 1):
-        # The label of each text stands between the text before it and itself.
+        # The label of each text stands between the text before it and itself; a criterion's may also follow it.
         labels = [
             cells[index]
             for index in columns.numbers
-            if previous_column < index < column and index in cells
+            if index in cells
+            and (previous_column < index < column or column == columns.text < index)
         ]
         label, text = _label_and_text(labels, cells.get(column, ""))
         # Sections nest from left to right. The caller resets the level of the last entry, which is no section.

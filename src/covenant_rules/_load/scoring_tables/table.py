@@ -151,7 +151,19 @@ def _scoring_table(
     columns = choose_columns([*body.values()], headers, hints, choice)
     if columns is None:
         return None
+    # An import needs the numbers to tell headings from criteria. A filled table is read by its titles.
+    if vocabulary is None and not columns.numbers:
+        columns = evolve(columns, numbers=_columns_headed_as_numbers(headers, columns))
     return ScoringTable(grid, headers, columns, body, origins, preamble, unit_names, stages)
+
+
+def _columns_headed_as_numbers(headers: Headers, columns: Columns) -> tuple[int, ...]:
+    """Return the unused columns that are headed “TT” or “STT” (number), also to the right of the titles."""
+    return tuple(
+        column
+        for column, texts in headers.items()
+        if " ".join(texts).upper() in ("TT", "STT") and column not in columns.read
+    )
 
 
 def _filled_rows(grid: Grid) -> dict[int, Cells]:
