@@ -56,8 +56,9 @@ def read(year, tmp_path):
     return read_table
 
 
-def test_a_row_that_does_not_apply_may_be_empty(year, read):
-    rows = [("2", "Điều hành", 70, ""), ("3", "Chuyên môn", 70, 60)]
+@pytest.mark.parametrize("cell", ["", "Không áp dụng"])
+def test_a_row_that_does_not_apply_may_be_empty_or_say_so(year, read, cell):
+    rows = [("2", "Điều hành", 70, cell), ("3", "Chuyên môn", 70, 60)]
     assert read(alternatives(year, "Chuyên môn"), *rows) == (28 + 60, [])
 
 

@@ -28,6 +28,7 @@ from covenant_rules._engine.compiled.covenant import (
     Effect,
     Line,
 )
+from covenant_rules._engine.compiled.posts import may_be_claimed
 from covenant_rules._engine.compiled.switches import id_at_period
 from covenant_rules._engine.compiled.unscored import is_for_information
 from covenant_rules._engine.formula.quantity import declared_title
@@ -129,7 +130,8 @@ class ColumnReader:
                 cells[node] = list(self._read_content(node))
             elif isinstance(node.item, Criterion) and node.parents[-1] not in stated_contents:
                 # A criterion without standard points, such as a bonus, may be left empty.
-                if node.item.points and not self._is_filled(node):
+                is_empty = node.item.points and not self._is_filled(node)
+                if is_empty or self._only_says_dropped(node, node.item):
                     left_empty.append(node)
                 else:
                     cells[node] = list(self._read_criterion(node, node.item))
@@ -231,6 +233,12 @@ class ColumnReader:
 
     def _is_filled(self, node: Node) -> bool:
         return any(map(self._text, self._rows(node)))
+
+    def _only_says_dropped(self, node: Node, criterion: Criterion) -> bool:
+        """Say whether a `dropped` criterion is marked "not applicable", which then claims no exemption."""
+        if criterion.id not in self.dropped or may_be_claimed(criterion):
+            return False
+        return any(fold_for_search(self._text(row)) in _EXEMPT for row in self._rows(node)[:1])
 
     def _is_stated_whole(self, node: Node) -> bool:
         """Say whether *node* is a content that has a score, while nothing inside it has."""
