@@ -26,6 +26,15 @@ def by_date(criteria):
     return covenant, [m.Registration("minh", "Minh")]
 
 
+def whole_contents(year):
+    """Return two contents of 100 points, of which Minh has only the first in the second quarter."""
+    ended, begun = ({"valid": dates} if year is by_date else {} for dates in DATES)
+    return [
+        m.Content("I", "Công chức", 100, [m.Criterion("3", "Đạo đức", 100, graded=1, **begun)]),
+        m.Content("II", "Lãnh đạo", 100, [m.Criterion("2", "Điều hành", 100, graded=1, **ended)]),
+    ]
+
+
 def alternatives(year, second_title, points=70):
     """Return Conduct, and two criteria of which Minh has only the second in the second quarter."""
     first, second = ({"valid": dates} if year is by_date else {} for dates in DATES)
@@ -43,12 +52,12 @@ def year(request):
 
 @pytest.fixture
 def read(year, tmp_path):
-    def read_table(criteria, *rows):
+    def read_table(criteria, *rows, first=CONDUCT):
         """Return Minh's total, and the codes of the warnings about his table."""
         covenant, people = year(criteria)
         period = "q2" if year is by_date else None
         caption = [("Họ và tên: Minh",), *([("Kỳ: Quý 2",)] if period else [])]
-        (tmp_path / "phieu.csv").write_bytes(as_csv([*caption, HEAD, CONDUCT, *rows]))
+        (tmp_path / "phieu.csv").write_bytes(as_csv([*caption, HEAD, first, *rows]))
         bloc = cr.load(covenant, registrations=people, reports=tmp_path)
         codes = [warning.code for warning in bloc.warnings if warning.code.startswith("W9")]
         return cr.score(bloc, period=period)["minh"].total, codes
@@ -90,3 +99,11 @@ def test_the_printed_standard_is_held_against_the_criterion_that_applies(year, r
     assert read(criteria, ("2", "Điều hành", 50, 45), learning) == (28 + 45 + 15, [])
     with pytest.raises(cr.CovenantError, match="E949"):
         read(criteria, ("2", "Điều hành", 70, 45), learning)
+
+
+def test_the_total_under_a_content_that_does_not_apply_is_that_of_the_table(year, read):
+    own = ("1", "Đạo đức", 100, 90)
+    others = [("II", "Lãnh đạo", 100, ""), ("2", "Điều hành", 100, "")]
+    assert read(whole_contents(year), *others, ("", "Tổng cộng", 100, 90), first=own) == (90, [])
+    with pytest.raises(cr.CovenantError, match=r"E938.* add up to 90"):
+        read(whole_contents(year), *others, ("", "Tổng cộng", 100, 80), first=own)

@@ -515,7 +515,7 @@ class ColumnReader:
             return
         contents = [node for node in nodes if not node.parents]
         for row, node_above in self.matching.totals:
-            groups = _groups_for_total(row, node_above, contents)
+            groups = _groups_for_total(row, node_above, contents, self.dropped)
             if all(node in self.points for group in groups for node in group):
                 sums = [sum((self.points[node] for node in group), Fraction()) for group in groups]
                 if contents in groups:  # the grand total, before or after the covenant's own caps
@@ -598,7 +598,7 @@ def _bonus_or_penalty(node: Node, score: Fraction) -> Fraction:
 
 
 def _groups_for_total(
-    row: PrintedRow, node_above: Node | None, contents: list[Node]
+    row: PrintedRow, node_above: Node | None, contents: list[Node], dropped: Container[str]
 ) -> list[list[Node]]:
     """Return the groups of nodes that the total on *row* could add up, the likeliest first.
 
@@ -613,6 +613,9 @@ def _groups_for_total(
     if "+" in row.title or "chuan" in fold_for_search(row.title):
         groups.append([node for node in contents_so_far if node.item.points])
     groups += [[node] for node in reversed(enclosing) if not node.is_criterion]
+    # A total of 100 under another post's content of 100 may still be that of the whole table.
+    if node_above and node_above.item.id in dropped:
+        return groups
     fitting = [group for group in groups if sum(node.item.points for node in group) == row.points]
     return fitting or groups
 
