@@ -107,3 +107,8 @@ def test_the_total_under_a_content_that_does_not_apply_is_that_of_the_table(year
     assert read(whole_contents(year), *others, ("", "Tổng cộng", 100, 90), first=own) == (90, [])
     with pytest.raises(cr.CovenantError, match=r"E938.* add up to 90"):
         read(whole_contents(year), *others, ("", "Tổng cộng", 100, 80), first=own)
+
+
+def test_a_content_that_does_not_apply_may_say_so(year, read):
+    others = [("II", "Lãnh đạo", 100, "Không áp dụng"), ("2", "Điều hành", 100, "")]
+    assert read(whole_contents(year), *others, first=("1", "Đạo đức", 100, 90)) == (90, [])

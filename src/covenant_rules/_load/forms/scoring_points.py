@@ -131,7 +131,7 @@ class ColumnReader:
             elif isinstance(node.item, Criterion) and node.parents[-1] not in stated_contents:
                 # A criterion without standard points, such as a bonus, may be left empty.
                 is_empty = node.item.points and not self._is_filled(node)
-                if is_empty or self._only_says_dropped(node, node.item):
+                if is_empty or self._only_says_dropped(node):
                     left_empty.append(node)
                 else:
                     cells[node] = list(self._read_criterion(node, node.item))
@@ -234,16 +234,17 @@ class ColumnReader:
     def _is_filled(self, node: Node) -> bool:
         return any(map(self._text, self._rows(node)))
 
-    def _only_says_dropped(self, node: Node, criterion: Criterion) -> bool:
-        """Say whether a `dropped` criterion is marked "not applicable", which then claims no exemption."""
-        if criterion.id not in self.dropped or may_be_claimed(criterion):
+    def _only_says_dropped(self, node: Node) -> bool:
+        """Say whether a `dropped` part is marked "not applicable", which then claims no exemption."""
+        offers_exemption = isinstance(node.item, Criterion) and may_be_claimed(node.item)
+        if node.item.id not in self.dropped or offers_exemption:
             return False
         return any(fold_for_search(self._text(row)) in _EXEMPT for row in self._rows(node)[:1])
 
     def _is_stated_whole(self, node: Node) -> bool:
         """Say whether *node* is a content that has a score, while nothing inside it has."""
         is_content = not node.parents
-        if not (is_content and self._is_filled(node)):
+        if not (is_content and self._is_filled(node)) or self._only_says_dropped(node):
             return False
         inside = (inner for inner in self.matching.rows if node in inner.parents)
         return not any(map(self._is_filled, inside))
