@@ -112,3 +112,13 @@ def test_the_total_under_a_content_that_does_not_apply_is_that_of_the_table(year
 def test_a_content_that_does_not_apply_may_say_so(year, read):
     others = [("II", "Lãnh đạo", 100, "Không áp dụng"), ("2", "Điều hành", 100, "")]
     assert read(whole_contents(year), *others, first=("1", "Đạo đức", 100, 90)) == (90, [])
+
+
+def test_neither_of_two_rows_with_one_title_is_taken_for_a_third_criterion(tmp_path):
+    criteria = [m.Criterion(number, "Nhiệm vụ", 70, graded=1) for number in "123"]
+    covenant = cr.covenant_of("Staff", criteria, posts={"leader": ["1"], "deputy": ["2"], "clerk": ["3"]})
+    rows = [("Họ và tên: Minh",), HEAD, ("1", "Nhiệm vụ", 70, 10), ("2", "Nhiệm vụ", 70, 60)]
+    (tmp_path / "phieu.csv").write_bytes(as_csv(rows))
+    bloc = cr.load(covenant, registrations=[m.Registration("minh", "Minh", post="clerk")], reports=tmp_path)
+    assert "W956" in [warning.code for warning in bloc.warnings]
+    assert cr.score(bloc)["minh"].total is None

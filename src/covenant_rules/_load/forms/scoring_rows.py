@@ -111,24 +111,22 @@ def match_rows(rows: Sequence[PrintedRow], covenant: Covenant) -> Matching:
 
 
 def with_own_namesakes(matching: Matching, covenant: Covenant, dropped: Container[str]) -> Matching:
-    """Give the row of each *dropped* criterion to one with its title and heading that applies, if that has no row.
+    """Where criteria with one title and heading have a single row, give it to the only one that is not *dropped*.
 
     A table prints "Tiến độ" (progress) once, while the covenant has one until June and another from July.
     """
     if not dropped or undone("scores-go-to-the-criterion-that-applies"):
         return matching
-    criteria = [node for node in nodes_of(covenant) if node.is_criterion]
-    without_row = [
-        node for node in criteria if node not in matching.rows and node.item.id not in dropped
-    ]
+    namesakes = defaultdict(list)
+    for node in nodes_of(covenant):
+        if node.is_criterion:
+            namesakes[node.title_key, node.parents].append(node)
     own: dict[Node, Node] = {}
-    for node in criteria:
-        if node in matching.rows and node.item.id in dropped:
-            for other in without_row:
-                if (other.title_key, other.parents) == (node.title_key, node.parents):
-                    own[node] = other
-                    without_row.remove(other)
-                    break
+    for nodes in namesakes.values():
+        printed = [node for node in nodes if node in matching.rows]
+        applying = [node for node in nodes if node.item.id not in dropped]
+        if len(printed) == len(applying) == 1:
+            own[printed[0]] = applying[0]
     return evolve(
         matching,
         rows={own.get(node, node): row for node, row in matching.rows.items()},
