@@ -343,3 +343,9 @@ def test_headings_are_found_by_numbers_to_the_right_of_the_titles(order):
     rows = padded([HEAD, ("I", "Nhiệm vụ", 60), *PENALTIES, ("II", "Điểm thưởng", 5), *BONUSES])
     covenant = definition(as_csv([[row[column] for column in order] for row in rows]))
     assert total(confirmed(covenant), (1, 2, 3, 3)) == 60 - 1 - 2 + 5
+
+
+def test_a_total_that_leaves_out_the_bonuses_may_still_state_their_cap():
+    last_row = ("", "Tổng cộng (chưa tính điểm thưởng tối đa 5 điểm)", 100)
+    table = as_csv(padded([*TASKS[:2], ("II", "Điểm thưởng", ""), *BONUSES, last_row]))
+    assert total(definition(table), ENTERED) == WAITS

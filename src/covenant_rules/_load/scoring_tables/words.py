@@ -20,8 +20,9 @@ _AT_MOST = r"tối đa|không (?:được )?(?:vượt )?quá|≤"  # at most, n
 _DAYS_OR_UNITS = r"\d+ ?%? ?(?:tổng )?(?:số )?(?:ngày|đơn vị|tập thể|cá nhân|người)"
 # A limit with any other number, later in the same sentence.
 _LIMIT_FOLLOWS = rf"[^.;\n]{{0,80}}?(?:{_AT_MOST})[^.;\n\d]{{0,20}}(?!{_DAYS_OR_UNITS})\d"
-# Not after `chưa tính` or `không kể` (not counting), where the limit is that of the other points.
-_COUNTED = r"(?<!chưa tính )(?<!không tính )(?<!chưa kể )(?<!không kể )"
+# After `(chưa tính điểm thưởng)` or `(không kể …)` (not counting bonuses), a limit is that of the other points.
+_AFTER_NOT_COUNTING = r"(?<=chưa tính )|(?<=không tính )|(?<=chưa kể )|(?<=không kể )"
+_COUNTED = rf"(?!(?:{_AFTER_NOT_COUNTING})điểm \w+\))"
 # After the words of a heading, `(tối đa 10 điểm)` (at most 10 points) and `(nếu có)` (if any) name no cause.
 _NO_CAUSE = r"(?:[\W\d]|tối đa|không quá|trừ|cộng|điểm|đ|nếu có)*"
 # `như sau:` (as follows), or `trong các trường hợp` (in these cases), perhaps before a bracket or `/1 lần` (each time).
