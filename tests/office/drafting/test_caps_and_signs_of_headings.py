@@ -349,3 +349,10 @@ def test_a_total_that_leaves_out_the_bonuses_may_still_state_their_cap():
     last_row = ("", "Tổng cộng (chưa tính điểm thưởng tối đa 5 điểm)", 100)
     table = as_csv(padded([*TASKS[:2], ("II", "Điểm thưởng", ""), *BONUSES, last_row]))
     assert total(definition(table), ENTERED) == WAITS
+
+
+def test_figures_under_tt_to_the_right_of_the_titles_are_no_numbers_of_rows():
+    """“TT” also stands for “thực tế” (actual)."""
+    rows = [("I. Sản xuất", 60, 55), ("1. Diện tích lúa", 40, 37), ("2. Đàn gia súc", 20, 18)]
+    (content,) = definition(as_csv([("Nội dung", "Điểm chuẩn", "TT"), *rows]))["contents"]
+    assert [criterion["title"] for criterion in content["criteria"]] == ["Diện tích lúa", "Đàn gia súc"]

@@ -153,17 +153,24 @@ def _scoring_table(
         return None
     # An import needs the numbers to tell headings from criteria. A filled table is read by its titles.
     if vocabulary is None and not columns.numbers:
-        columns = evolve(columns, numbers=_columns_headed_as_numbers(headers, columns))
+        columns = evolve(columns, numbers=_columns_headed_as_numbers(headers, body, columns))
     return ScoringTable(grid, headers, columns, body, origins, preamble, unit_names, stages)
 
 
-def _columns_headed_as_numbers(headers: Headers, columns: Columns) -> tuple[int, ...]:
-    """Return the unused columns that are headed “TT” or “STT” (number), also to the right of the titles."""
-    return tuple(
-        column
-        for column, texts in headers.items()
-        if " ".join(texts).upper() in ("TT", "STT") and column not in columns.read
-    )
+def _columns_headed_as_numbers(
+    headers: Headers, body: Mapping[int, Cells], columns: Columns
+) -> tuple[int, ...]:
+    """Return the unused columns that are headed “TT” or “STT” (number), also to the right of the titles.
+
+    They must begin as a numbering does, since “TT” may also head figures: “thực tế” (actual).
+    """
+    numbers = []
+    for column, texts in headers.items():
+        is_headed = " ".join(texts).upper() in ("TT", "STT") and column not in columns.read
+        first = next((cells[column] for cells in body.values() if column in cells), "")
+        if is_headed and first.rstrip(".") in ("A", "I", "1"):
+            numbers.append(column)
+    return tuple(numbers)
 
 
 def _filled_rows(grid: Grid) -> dict[int, Cells]:
