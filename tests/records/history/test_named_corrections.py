@@ -227,6 +227,13 @@ def test_a_record_that_took_a_part_for_a_penalty_verifies_as_decided():
     assert result.total == 6 - 4 + 80
 
 
+def test_a_record_that_gave_a_score_to_another_post_verifies_as_decided():
+    """0.27.0 gave a clerk's 60 points to the leader's criterion of that title, and counted only the other 28."""
+    (result,) = cr.verify((HERE / "score-of-another-post.json").read_bytes()).standings
+
+    assert result.total == 28
+
+
 @pytest.mark.slow
 @pytest.mark.parametrize(("release", "first_total"), [("0.13.0", 0), ("0.14.0", -1), ("0.15.0", -1)])
 def test_a_record_is_rounded_down_as_its_release_did_in_the_first_row_too(release, first_total):
