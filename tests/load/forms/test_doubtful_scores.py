@@ -143,9 +143,10 @@ def test_the_refusal_gives_the_points_and_a_fix_that_works(load):
 def outcome_of(filling, load):
     try:
         bloc = load([HEADER.split("|"), *filling.rows])
+        total = cr.score(bloc)["a"].total  # refused while a heading's cap is not confirmed
     except cr.CovenantError:
         return "named"
-    if cr.score(bloc)["a"].total == filling.meant:
+    if total == filling.meant:
         return "warned in vain" if warnings_of(bloc) else "right"
     return "named" if warnings_of(bloc) else "wrong in silence"
 

@@ -418,7 +418,7 @@ def test_a_workbook_of_scoring_tables_may_be_called_after_its_last_quarter(tmp_p
 @pytest.mark.parametrize(("name", "total"), [("lam-dong.docx", "60.5"), ("da-nang.xlsx", "102")])
 def test_a_real_table_scores_itself(name, total):
     table = shared_file(f"tables/{name}")
-    bloc = cr.load(import_table(table).definition(), reports=table)
+    bloc = cr.load(confirmed(import_table(table).definition()), reports=table)
 
     assert totals(bloc) == {table.stem: Fraction(total)}
     assert not [place for place in places(bloc.warnings) if place.startswith("W95")]
