@@ -203,9 +203,9 @@ class Scorecard:
         return exemptions if exemptions.issubset(LEFT_OUT) else set()
 
     def is_made_up_for(self, node):
-        """Whether *node* is a content that is emptied by rescaling alone, or an emptied mean that is not added up."""
+        """Whether *node* is a content that is emptied by rescaling alone, or an emptied mean or best that is not added."""
         emptying = self.emptying(node)
-        leaves_anyway = node.get("combine") == "mean" and not is_sum(self.sheet)
+        leaves_anyway = not is_sum(node) and not is_sum(self.sheet)
         return bool(emptying) and (leaves_anyway or "drop" not in emptying)
 
     def entered(self, node, stage):

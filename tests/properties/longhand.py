@@ -125,7 +125,7 @@ def write_out_emptied_contents(year):
     """Exempt a unit from a content if it is exempt from all its criteria, and others make up for each of them."""
     for content in year.covenant["contents"]:
         criteria = list(nodes_of(content))
-        is_mean_in_no_sum = content.get("combine") == "mean" and year.covenant["combine"] != "sum"
+        is_mean_in_no_sum = content.get("combine") in ("mean", "best_of") and year.covenant["combine"] != "sum"
         treatments = ("drop",) if is_mean_in_no_sum else ("rescale", "rescale_sheet")
         is_made_up_for = all(criterion.get("not_applicable") in treatments for criterion in criteria)
         if not is_made_up_for or content.keys() & ("not_applicable", "limits"):

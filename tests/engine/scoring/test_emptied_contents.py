@@ -32,7 +32,8 @@ def two_contents(inner, outer, treatment, **keys):
         ("sum", "mean", "drop", 40),
         ("mean", "mean", "drop", 80),
         ("mean", "mean", "zero", 40),
-        ("best_of", "mean", "drop", 40),
+        ("best_of", "mean", "drop", 80),
+        ("best_of", "mean", "zero", 40),
     ],
 )
 def test_the_other_content_makes_up_for_what_is_rescaled(inner, outer, treatment, total, of_content):
@@ -117,8 +118,9 @@ def test_a_floor_is_at_most_the_standard_that_rescaling_leaves():
     assert "at most the standard that rescaling leaves" in standings["a"].ledger.text("en")
 
 
-def test_an_emptied_mean_takes_neither_its_weight_nor_its_floor_into_the_mean():
-    terms = two_contents("mean", "mean", "drop")
+@pytest.mark.parametrize("inner", ["mean", "best_of"])
+def test_an_emptied_mean_takes_neither_its_weight_nor_its_floor_into_the_mean(inner):
+    terms = two_contents(inner, "mean", "drop")
     terms["contents"][0] |= {"limits": {"floor": 30}, "weight": 3}
     terms["contents"].append(content(3))
     standings = score(terms, {"a": EXEMPT | {"agreed:3": 60}, "b": {"rate": 0, "other": 80}})
@@ -127,8 +129,9 @@ def test_an_emptied_mean_takes_neither_its_weight_nor_its_floor_into_the_mean():
     assert "(80 + 60) / 2 = 70" in standings["a"].ledger.text("en")
 
 
-def test_a_mean_leaves_for_a_post_that_has_none_of_its_criteria():
-    terms = two_contents("mean", "mean", None, posts={"leader": ["1.1"], "clerk": []})
+@pytest.mark.parametrize("inner", ["mean", "best_of"])
+def test_a_mean_leaves_for_a_post_that_has_none_of_its_criteria(inner):
+    terms = two_contents(inner, "mean", None, posts={"leader": ["1.1"], "clerk": []})
     figures = {"a": {"other": 80}, "b": {"rate": 20, "other": 80}}
     standings = score(terms, figures, {"a": {"post": "clerk"}, "b": {"post": "leader"}})
 
