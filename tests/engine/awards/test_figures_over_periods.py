@@ -161,3 +161,22 @@ def test_a_penalty_of_next_year_may_be_asked_for_information():
     reports = rows("work", lan=[95] * 4) + rows("late", lan=[1, 0, 1, 0])
 
     assert classes(cr.load(table, reports=reports, awards=awards_of(over("sum", "late", "<= 1")))) == {"lan": "b"}
+
+
+@pytest.mark.parametrize(
+    "line",
+    [
+        m.Line(penalty="core.graded", points=5, with_={"step": 1}, from_={"given": "figure"}),
+        m.Line(bonus="core.banded", with_={"table": {">= 3": 2, "< 3": 0}}, from_={"value": "figure"}),
+    ],
+    ids=["an entered deduction", "an index"],
+)
+def test_a_figure_in_points_that_is_no_mark_is_asked_all_year(line):
+    criteria = [mark(), m.Criterion("new", "New", 0, lines=[line], valid=FROM_JULY)]
+    measures = {"figure": m.Measure("Figure", "points", low=0, high=5)}
+    table = cr.covenant_of("Staff", criteria, measures=measures, periods=m.periods_of(2026, "quarter"))
+    reports = rows("work", lan=[95] * 4, ha=[95, 95, None, 95]) + leave("ha", "q3")
+    reports += rows("figure", lan=[2, 0, 1, 1], ha=[0, 0, None, 3])
+    bloc = cr.load(table, reports=reports, awards=awards_of(over("sum", "figure", "<= 3")))
+
+    assert classes(bloc) == {"lan": "b", "ha": "a"}
