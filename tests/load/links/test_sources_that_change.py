@@ -247,3 +247,21 @@ def test_the_points_of_a_content_whose_rows_change_but_not_its_standard_may_be_t
     year = linked(covenant([mark()], periods=()), quarters, {"work": points_of("1")}, registrations=people("lan"))
 
     assert cr.score(year)["lan"].total == 80
+
+
+def sum_of_a_line_that_ended_last_year(awards=None):
+    ended = per_case("late", line_valid=m.Dates(last=date(2025, 12, 31)))
+    reports = rows("work", lan=[99] * 4) + rows("late", lan=[1, 0, 2, 3])
+    source = cr.load(covenant([mark(), ended], "late"), registrations=people("lan"), reports=reports, awards=awards)
+    late = m.Link(from_="s", take="figure", of="late", period="q1..q4", over="sum")
+    whole = covenant([mark(), per_case("late")], "late", periods=())
+    return linked(whole, source, {"work": points_of("work"), "late": late}, takes_units=True)
+
+
+def test_a_line_that_holds_in_no_period_gives_no_sum_of_zero():
+    with pytest.raises(cr.CovenantError) as error:
+        sum_of_a_line_that_ended_last_year()
+    asked_by_a_condition = sum_of_a_line_that_ended_last_year(awards_of(over("sum", "late", "<= 9")))
+
+    assert error_codes(error) == {"E588"}
+    assert cr.score(asked_by_a_condition)["lan"].total == 99 - 6

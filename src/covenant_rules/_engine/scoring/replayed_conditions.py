@@ -15,6 +15,12 @@ from covenant_rules._engine.model.terms import OVER_THE_YEAR
 from covenant_rules._engine.scoring.participation import periods_unread
 
 
+def periods_left_out(covenant: Covenant, measure: str) -> frozenset[str]:
+    """Return the periods in which a figure did not count. Where its lines held in no period, it counted in all."""
+    unread = periods_unread(covenant, measure)
+    return unread if len(unread) < len(covenant.periods) else frozenset()
+
+
 def periods_combined(
     way: str, measure: str, periods: Sequence[str | None], covenant: Covenant
 ) -> Sequence[str | None]:
@@ -22,7 +28,7 @@ def periods_combined(
 
     A sum of no periods was 0. No other way has such a value, so there the condition itself asked for the figures.
     """
-    unread = periods_unread(covenant, measure)
+    unread = periods_left_out(covenant, measure)
     in_force = [period for period in periods if period not in unread]
     return in_force if in_force or way == "sum" else periods
 
@@ -34,5 +40,5 @@ def figures_asked_out_of_force(bloc: Bloc, periods: Sequence[str | None]) -> Ite
         measure, _, way = name.partition(OVER_THE_YEAR)
         if way:
             for period in periods_combined(way, measure, periods, covenant):
-                if period in periods_unread(covenant, measure):
+                if period in periods_left_out(covenant, measure):
                     yield from underlying_measures(id_at_period(measure, period), covenant)

@@ -20,6 +20,7 @@ from covenant_rules._engine.scoring.evidence import UnitEvidence, evidence_of
 from covenant_rules._engine.scoring.participation import is_read_in, periods_unread
 from covenant_rules._engine.scoring.period_names import term_written
 from covenant_rules._engine.scoring.periods import Term
+from covenant_rules._engine.scoring.replayed_conditions import periods_left_out
 from covenant_rules._engine.scoring.standing import Standings
 from covenant_rules._load.links.awaited import is_awaited
 from covenant_rules._load.links.structuring import links_of
@@ -98,9 +99,12 @@ def _addend(
     measure: str, period: str | None, figure: Interval, evidence: UnitEvidence, *, is_combined: bool
 ) -> Interval | None:
     """Return what the *figure* of one period adds to a sum; None if it is lacking for good."""
-    if period in periods_unread(evidence.shared_covenant, measure):
+    if undone(NAMED_FIGURE):
+        if period in periods_left_out(evidence.shared_covenant, measure):
+            return NO
+    elif period in periods_unread(evidence.shared_covenant, measure):
         # No line reads it then, so a condition or a tie-breaker of the source asks for it, or the link is refused.
-        return NO if undone(NAMED_FIGURE) else figure
+        return figure
     lines = evidence.participation.lines_using(measure, period) or []
     if not lines and is_read_in(period, measure, evidence.shared_covenant):
         return NO  # the unit is exempt, whatever it reported
