@@ -207,7 +207,24 @@ def test_the_checklist_of_next_year_names_a_sum_over_a_part_of_the_year():
     year = year_of_sums(late="q1..q2", overdue="q3..q4")
     lines = list(review_lines(year, cr.next_year(year), "en"))
 
-    assert any(line.endswith("late (q1..q2), overdue (q3..q4)") for line in lines)
+    assert any(line.endswith("late (q1..q2), overdue (q3..q4 → q1..q4)") for line in lines)
+
+
+def test_next_year_adds_up_all_year_a_figure_that_began_in_july():
+    year = year_of_sums(overdue="q3..q4")
+    parts = cr.next_year(year.sources["s"].bloc)
+    reports = rows("work", lan=[99] * 4) + rows("overdue", lan=[1, 2, 3, 4])
+    quarters = cr.load(parts.pop("covenant"), **parts, reports=reports)
+    parts = cr.next_year(year)
+
+    assert cr.score(cr.load(parts.pop("covenant"), **parts, sources={"s": quarters}))["lan"].total == 99 - 10
+
+
+def test_next_year_keeps_a_sum_over_fewer_periods_than_the_source_asks_for():
+    asked = m.Criterion("asked", "Overdue reports", 0, indicator=m.Indicator("overdue", "lower"))
+    parts = cr.next_year(year_of_sums(asked, overdue="q3..q4"))
+
+    assert parts["links"]["figures"]["overdue"]["period"] == "q3..q4"
 
 
 def linked_contents(take, standards):

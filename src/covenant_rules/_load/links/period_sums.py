@@ -55,10 +55,16 @@ def takes_sums(shape: Links, source: str) -> bool:
 def check_summed_periods(
     measure: str, term: Term, source: Bloc, path: PathKey, problems: Problems
 ) -> None:
-    """Refuse a sum over periods in which neither a line, nor a condition or tie-breaker of *source* asks for it."""
-    named = tie_and_award_figures(source)
-    periods = [period for period in term.periods if id_at_period(measure, period) not in named]
+    """Refuse a sum over periods in which *source* does not ask for its figure."""
+    periods = periods_unasked(measure, source).intersection(term.periods)
     check_asked(measure, source.covenant, periods, path, problems)
+
+
+def periods_unasked(measure: str, source: Bloc) -> frozenset[str]:
+    """Return the periods in which neither a line, nor a condition or tie-breaker of *source* asks for *measure*."""
+    named = tie_and_award_figures(source)
+    unread = periods_unread(source.covenant, measure)
+    return frozenset(period for period in unread if id_at_period(measure, period) not in named)
 
 
 def may_add_units(link: Link, shape: Links) -> bool:

@@ -109,17 +109,19 @@ def _dated_lists(bloc: Bloc) -> list[str]:
 
 
 def _partial_sums(bloc: Bloc, new: Parts) -> list[str]:
-    """Return the *new* year's links that add a figure up over only some periods, such as `late (q1..q2)`.
+    """Return the *new* year's links that added a figure up over only some periods, such as `late (q1..q2)`.
 
-    Such a link was narrowed because its source changed its table, which next year's source need not do.
+    One that now takes the whole year has both ranges, as `overdue (q3..q4 → q1..q4)`.
     """
     old_links = bloc.links.shape.figures if bloc.links.shape else {}
     names = []
-    for name in (new["links"] or {}).get("figures", {}).keys() & old_links.keys():
+    new_links = (new["links"] or {}).get("figures", {})
+    for name in new_links.keys() & old_links.keys():
         link = old_links[name]
         sources = [bloc.sources[source].covenant for source in link.from_ if source in bloc.sources]
         if any(_sums_part_of_year(link, covenant) for covenant in sources):
-            names.append(f"{name} ({link.period})")
+            ranges = dict.fromkeys((str(link.period), new_links[name]["period"]))
+            names.append(f"{name} ({' → '.join(ranges)})")
     return sorted(names)
 
 
