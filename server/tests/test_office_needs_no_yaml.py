@@ -109,7 +109,7 @@ def test_nobody_waits_for_the_form_of_somebody_on_leave():
     page = office.head.submit("", {"unit": "an"}, having="approve")
     assert "?ask" not in page.url
     assert "Nghỉ cả kỳ, không đánh giá" in page.text
-    assert "có số liệu: 1 trên 1" in page.text
+    assert "có số liệu: 0 trên 0" in page.text
     published = text_of(office.head.get(f"{office.head.publish().url}/page").content)
     assert "Nghỉ cả kỳ, không đánh giá" in published
     assert ">vì nghỉ cả kỳ" not in published

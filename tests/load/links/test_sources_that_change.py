@@ -282,3 +282,13 @@ def test_a_line_that_holds_in_no_period_gives_no_sum_of_zero():
 
     assert error_codes(error) == {"E588"}
     assert cr.score(asked_by_a_condition)["lan"].total == 99 - 6
+
+
+def test_somebody_on_leave_is_not_counted_among_the_units_with_figures():
+    province = on_leave_in_the_second_quarter()
+
+    def summary(bloc):
+        return cr.describe_reports(cr.score(bloc, period="q2"), language="en")
+
+    assert summary(province.sources["s"].bloc) == "Units with figures: 1 of 1."
+    assert "Units with figures" not in summary(province)

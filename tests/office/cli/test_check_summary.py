@@ -118,9 +118,11 @@ def test_a_target_shows_once_in_its_farthest_period():
 def test_any_year_is_described_in_a_few_lines(seed):
     bloc = load_without_lints(year_of(seed))
     for stage in bloc.stages:
-        first, *others = cr.describe_reports(cr.score(bloc, stage=stage), language="en").splitlines()
+        standings = cr.score(bloc, stage=stage)
+        first, *others = cr.describe_reports(standings, language="en").splitlines()
+        on_leave = sum(result.card.is_on_leave for result in standings)
 
-        assert first.endswith(f" of {len(bloc.registrations)}.")
+        assert first.endswith(f" of {len(bloc.registrations) - on_leave}.")
         assert len(others) <= 10
 
 
