@@ -206,3 +206,14 @@ def test_the_years_report_keeps_the_houses_of_former_units(year, title):
     paragraphs = ["".join(paragraph.xpath(".//w:t/text()")) for paragraph in body.xpath(".//w:p")]
 
     assert any("Quarter 1" in paragraph and "220" in paragraph for paragraph in paragraphs), paragraphs
+
+
+def test_no_unit_of_a_merger_is_asked_for_a_target_outside_its_days():
+    def planned(name, valid):
+        return m.Criterion(name, name, 100, rule="core.achievement", with_={"target": "registered"}, valid=valid)
+
+    units = [person("old"), person("new", merged_from=["old"], merged_in="q3")]
+    problems = cr.check(covenant([planned("spring", UNTIL_JUNE), planned("autumn", FROM_JULY)]), registrations=units)
+    asked = {(each.values["unit"].en, each.values["line"].en) for each in problems if "line" in each.values}
+
+    assert asked == {("old", "spring"), ("new", "autumn")}
