@@ -292,3 +292,15 @@ def test_somebody_on_leave_is_not_counted_among_the_units_with_figures():
 
     assert summary(province.sources["s"].bloc) == "Units with figures: 1 of 1."
     assert "Units with figures" not in summary(province)
+
+
+@pytest.mark.parametrize(("chi", "away"), [(person("chi", active=FROM_JULY), ()), (person("chi"), ("q1", "q2"))])
+def test_periods_without_dates_give_no_zero_for_the_time_that_a_unit_was_away(chi, away):
+    bloc = bloc_with(chi, [None, None, 97, 97], leave("chi", *away))
+    undated = [m.Period(period.id, period.title) for period in QUARTERS]
+    with pytest.raises(cr.CovenantError) as error:
+        province_of(bloc, periods=undated, when_missing="zero")
+
+    assert error_codes(error) == {"E400"}
+    assert error.value.bloc is not None
+    assert cr.score(province_of(bloc, when_missing="zero"))["chi"].total == 97

@@ -5,7 +5,7 @@ from __future__ import annotations
 from datetime import date
 
 from covenant_rules._compiler.documents.problems import PathKey, Problems
-from covenant_rules._engine.compiled.bloc import Registration, days_answered_for
+from covenant_rules._engine.compiled.bloc import Registration, days_answered_for, days_away
 from covenant_rules._engine.compiled.covenant import Covenant
 from covenant_rules._engine.model.terms import ALWAYS, Dates
 
@@ -15,11 +15,14 @@ SERVICE_BESIDE_UNDATED_PERIOD = "E400"
 def check_service_days(
     unit: Registration, covenant: Covenant, path: PathKey, problems: Problems
 ) -> None:
-    """Report a unit that joins or leaves during the year, unless the periods' dates tell which of them it served."""
+    """Report a unit that joins, leaves or is away in its source, unless the periods' dates tell which it served."""
     if len(covenant.periods) <= 1:  # a sole period is served whatever the days
         return
     undated = next((period for period in covenant.periods if period.valid == ALWAYS), None)
-    if undated is not None and _is_part_of(days_answered_for(covenant, unit), covenant.year):
+    if undated is None:
+        return
+    was_away = any(absence.meets(covenant.year) for absence in days_away(unit))
+    if was_away or _is_part_of(days_answered_for(covenant, unit), covenant.year):
         problems.add(SERVICE_BESIDE_UNDATED_PERIOD, path, who=unit.title, period=undated.id)
 
 
