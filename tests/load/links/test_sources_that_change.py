@@ -304,3 +304,13 @@ def test_periods_without_dates_give_no_zero_for_the_time_that_a_unit_was_away(ch
     assert error_codes(error) == {"E400"}
     assert error.value.bloc is not None
     assert cr.score(province_of(bloc, when_missing="zero"))["chi"].total == 97
+
+
+def test_a_former_unit_keeps_its_months_in_a_province_whose_bloc_has_quarters():
+    units = [*people("an", "x"), person("z", merged_from=["x"], merged_in="q3")]
+    bloc = cr.load(covenant([mark()]), registrations=units, reports=rows("work", an=[95], x=[97]))
+    reports = rows("work", MONTHS, an=[80] * 12, x=[90] * 6, z=[None] * 6 + [70] * 6)
+    province = linked(covenant([mark()], periods=MONTHS), bloc, {}, takes_units=True, reports=reports)
+
+    assert ranks(province, "t6") == {"x": 1, "an": 2}
+    assert ranks(province, "t7") == ranks(province) == {"an": 1, "z": 2}
