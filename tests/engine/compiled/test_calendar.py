@@ -13,6 +13,7 @@ from tests.support.staff_years import (
     classes,
     covenant,
     error_codes,
+    leave,
     mark,
     people,
     per_case,
@@ -51,18 +52,31 @@ def after_mergers(period=None, quota=HALF_OF_UNITS, **raise_to):
 @pytest.mark.parametrize(("period", "usual"), [(None, 2), ("q1", 4), ("q3", 2)])
 def test_a_raise_is_measured_against_the_units_that_the_quota_counts(period, usual):
     assert len(winners(after_mergers(period, at_most=usual + 1), period)) == usual + 1
-    with pytest.raises(cr.CovenantError) as error:
-        after_mergers(period, at_most=usual - 1)
-    assert error_codes(error) == {"E684"}
+    lowered = after_mergers(period, at_most=usual - 1)
+    for decided in (period, None):  # the year rests on its periods
+        with pytest.raises(cr.CovenantError) as error:
+            winners(lowered, decided)
+        assert error_codes(error) == {"E684"}
 
 
 def test_a_raise_from_three_places_to_half_of_four_units_is_refused():
     three = m.Quota("points", at_most=3, of="units", rounding="down", exception=m.Amount(percent=90))
+    bloc = after_mergers(quota=three, percent=50)
     with pytest.raises(cr.CovenantError) as error:
-        after_mergers(quota=three, percent=50)
+        winners(bloc)
 
     assert error_codes(error) == {"E684"}
-    assert error.value.bloc is not None
+
+
+def test_a_raise_is_measured_without_those_on_leave():
+    """Half of the three who work is one place, so two places are a raise."""
+    ladder = [m.ClassRule("a", "A", ">= 50", quota=HALF_OF_UNITS, otherwise="next"), FAIL]
+    facts = m.Facts(exceptions=[m.Raised("a", "Flood relief", "The province", period="q1", at_most=2)])
+    awards = m.Awards(compare="rounded", periods=[m.PeriodRules(ladder)], facts=facts)
+    reports = rows("work", an=[90], binh=[80], chi=[70])
+    reports += [*leave("lan", "q1"), *leave("ha", "q1"), *leave("minh", "q1")]
+
+    assert winners(cr.load(covenant([mark()]), reports=reports, awards=awards), "q1") == ["an", "binh"]
 
 
 def last_place_fails(rank):

@@ -6,6 +6,8 @@ from covenant_rules._common.semantics import undone
 from covenant_rules._engine.model.conditions import AllOf, Condition, Marked
 from covenant_rules._engine.model.policy import Amount, AwardRule, ClassRule, Policy
 
+EXCEPTION_LOWERS_QUOTA = "E684"
+
 
 def granted_amounts(policy: Policy, rule: ClassRule | AwardRule) -> list[Amount]:
     """Return each amount to which an authority raised the quota of *rule*."""

@@ -288,6 +288,21 @@ class Quotas:
             cases.append(Bounds(0, 0))
         return Bounds(min(case.fewest for case in cases), max(case.most for case in cases))
 
+    def is_lowered(self, rule: ClassRule | AwardRule, raised: Amount) -> bool:
+        """Say whether the *raised* amount gives fewer places than the quota of *rule*, if no class bears on them."""
+        quota = rule.quota
+        if quota is None or quota.amount is None or quota.within is not None:
+            return False
+        if quota.of is None or quota.of.kind not in ("units", "ranked", "number"):
+            return False
+        pools = {self.division(quota).pool_of[unit] for unit in self.facts.results}
+        if len(pools) != 1:  # the decision may be meant for the smaller of several blocs
+            return False
+        (pool,) = pools
+        usual = self._places_for(rule, quota, quota.amount, pool, candidates=())
+        granted = self._places_for(rule, quota, raised, pool, candidates=())
+        return granted.most < usual.fewest
+
     def _places_for(
         self,
         rule: ClassRule | AwardRule,
