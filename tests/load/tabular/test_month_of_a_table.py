@@ -301,3 +301,25 @@ def test_dicts_frames_and_files_skip_the_same_scale(tmp_path, count):
         for reports in (rows, tmp_path / "diem.csv", book):
             assert {result.total for result in cr.score(cr.load(covenant(), reports=reports), period=period)} == {total}
         assert set(cr.score(covenant(), pl.DataFrame(rows), period=period).table["total"]) == {total}
+
+
+@pytest.mark.parametrize(("periods", "right"), [(MONTHS, "2025-2026"), (SCHOOL, "2026-2027")])
+@pytest.mark.parametrize("line", ["NĂM HỌC {}", "(Năm học: {})", "Học kỳ II, năm học {}", "BẢNG ĐIỂM NĂM HỌC {}"])
+def test_a_school_year_counts_apart_from_its_month(tmp_path, periods, right, line):
+    def titled(years):
+        return workbook(tmp_path, [line.format(years), HEADER, MARK], sheet="Tháng 3")
+
+    assert marks(titled(right), periods) == MARCH
+    assert refusal(titled("2024-2025"), periods).code == "E621"
+
+
+def test_last_school_years_summary_is_refused(tmp_path):
+    rows = ["BẢNG ĐIỂM NĂM HỌC 2025-2026", *table({"Điểm tháng 9": 60, "Điểm tháng 10": 80})]
+    assert refusal(workbook(tmp_path, rows), SCHOOL).code == "E621"
+
+
+@pytest.mark.parametrize(
+    "line", ["BẢNG ĐIỂM THEO QUY CHẾ NĂM HỌC 2024-2025", "So với năm học 2024-2025", "Lớp tiên tiến năm học 2024-2025"]
+)
+def test_the_school_year_of_something_else_does_no_harm(tmp_path, line):
+    assert marks(workbook(tmp_path, [line, HEADER, MARK], sheet="Tháng 3")) == MARCH

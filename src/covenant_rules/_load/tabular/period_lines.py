@@ -41,6 +41,7 @@ _WEEK = re.compile(
 )
 _MOST_WEEKS_IN_MONTH = 5
 _SCHOOL_YEAR = re.compile(rf"\bnam (?:hoc:? )?({YEAR}) ?[/–-] ?({YEAR})")
+_TERM = re.compile(r"hoc k[yi]\b")  # `Học kỳ` (semester)
 _SECOND_TERM = re.compile(r"\b(hoc k[yi] |hk ?)(ii|2)\b")
 _MONTH_ALONE = re.compile(r"thang ?(\d\d?)")
 # A school year opens with the covenant, unless that is a calendar year, perhaps from December, or a second term.
@@ -213,15 +214,48 @@ def year_of_title(line: str) -> Place | None:
     if year is None or not _TITLE.match(bare) or len(re.findall(YEAR, bare)) > 1:
         return None
     before, after = bare[: year.start()], bare[year.end() :]
-    is_of_something_else = (
-        _COMPARISON.search(bare)
+    if (
+        _is_of_something_else(before, bare)
+        or _MENTION.search(bare)
+        or not _END_OF_TITLE.fullmatch(after)
+    ):
+        return None
+    return Place(line, None, Months(*WHOLE_YEAR, int(year[1])), gives_period=False)
+
+
+def periods_outside_school_year(line: str, vocabulary: Vocabulary) -> list[str]:
+    """Return the periods that are not of the school year which a *line* gives, alone or in a title.
+
+    For `NĂM HỌC 2025-2026` under a covenant for 2026, those are August to December.
+    """
+    bare = fold_for_search(_REMARK.sub("", line) or line) if len(line) <= MAX_LABEL_LENGTH else ""
+    school_year = _SCHOOL_YEAR.search(bare)
+    if school_year is None or len(_SCHOOL_YEAR.findall(bare)) > 1:
+        return []
+    before = bare[: school_year.start()].strip("( ")
+    if "hoc" not in school_year[0] or _is_of_something_else(before, bare):
+        return []
+    if before and not (_TITLE.match(before) or _MENTION.match(before) or _TERM.match(before)):
+        return []
+    names, opening = vocabulary.period_names, _opening_of_school_year(vocabulary)
+    outside = []
+    for period in names.periods:
+        months = names.months_of(period.id)
+        numbers = months.numbers if months else ()
+        years = {int(school_year[1 if number >= opening else 2]) for number in numbers}
+        if years and all(names.is_of_other_year(period.id, year) for year in years):
+            outside.append(period.id)
+    return outside
+
+
+def _is_of_something_else(before: str, title: str) -> bool:
+    """Say whether a year in a *title* is not the table's own, given the words *before* that year."""
+    return bool(
+        _COMPARISON.search(title)
         or _REFERENCE.search(before)
         or _OF_OTHER_TIME.search(before)
         or names_own_date(before)
     )
-    if is_of_something_else or _MENTION.search(bare) or not _END_OF_TITLE.fullmatch(after):
-        return None
-    return Place(line, None, Months(*WHOLE_YEAR, int(year[1])), gives_period=False)
 
 
 def _title_words() -> re.Pattern[str]:
