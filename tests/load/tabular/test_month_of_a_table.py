@@ -323,3 +323,17 @@ def test_last_school_years_summary_is_refused(tmp_path):
 )
 def test_the_school_year_of_something_else_does_no_harm(tmp_path, line):
     assert marks(workbook(tmp_path, [line, HEADER, MARK], sheet="Tháng 3")) == MARCH
+
+
+@pytest.mark.parametrize(
+    "line",
+    [
+        "BẢNG ĐIỂM THÁNG 3 QUÝ I NĂM 2026",
+        "BẢNG ĐÁNH GIÁ THEO TIÊU CHÍ THÁNG 3/2026",
+        "BẢNG ĐIỂM THI ĐUA THÁNG 3 CHÀO MỪNG NGÀY 26/3",
+    ],
+)
+def test_a_title_that_gives_no_month_still_contradicts_a_copied_worksheet(tmp_path, line):
+    assert marks(workbook(tmp_path, [line, HEADER, MARK], sheet="Tháng 3")) == MARCH
+    assert refusal(workbook(tmp_path, [line, HEADER, MARK], sheet="Tháng 2")).code == "E619"
+    assert marks(workbook(tmp_path, [line, "Kỳ: tháng 2", HEADER, MARK], sheet="Tháng 2")) == {"t2": 80}

@@ -10,7 +10,7 @@ The patterns are matched in lower case and without diacritics.
 from __future__ import annotations
 
 import re
-from collections.abc import Mapping
+from collections.abc import Mapping, Sequence
 from datetime import date
 from typing import NamedTuple
 
@@ -18,7 +18,7 @@ from covenant_rules._common.language import fold_for_search
 from covenant_rules._common.memo import once_per_value
 from covenant_rules._common.semantics import undone
 from covenant_rules._engine.model.terms import Period
-from covenant_rules._engine.scoring.period_names import YEAR, Months
+from covenant_rules._engine.scoring.period_names import YEAR, Months, months_named
 from covenant_rules._load.tabular.labels import MAX_LABEL_LENGTH
 from covenant_rules._load.tabular.other_months import (
     OWN_MONTH,
@@ -98,6 +98,7 @@ class Place(NamedTuple):
     period: str | None
     months: Months | None
     gives_period: bool = True  # or the months stand inside other words, and only their year counts
+    may_be_own: bool = False  # a title's period that is too unclear to give, but not to contradict
     is_unknown_week: bool = False  # the covenant has weeks, but not this one
 
 
@@ -174,9 +175,10 @@ def place_of_title(line: str, vocabulary: Vocabulary) -> Place | None:
         words = text.replace("(", "").replace(")", "")
     bare = _as_formerly_read(words, vocabulary) if undone(OWN_MONTH) else fold_for_search(words)
     mentions = list(pattern.finditer(bare))
-    if len(mentions) != 1:
+    is_with_quarter = _is_month_and_its_quarter(mentions)
+    if len(mentions) != 1 and not is_with_quarter:
         return None
-    (mention,) = mentions
+    mention = mentions[0]
     before, after = bare[: mention.start()], bare[mention.end() :]
     title_words = _title_words()
     begins_as_title = title_words.match(before) is not None
@@ -189,11 +191,22 @@ def place_of_title(line: str, vocabulary: Vocabulary) -> Place | None:
         place = place_of_name(_with_its_year(mention, line, vocabulary), vocabulary, line)
     if place is None or is_date or _COMPARISON.search(bare) or _OF_OTHER_TIME.search(before):
         return None
-    if _REFERENCE.search(before):
+    if is_with_quarter or _REFERENCE.search(before):
         # In `BẢNG ĐIỂM THEO QUY CHẾ THÁNG 3` (by the rules), the month may be the table's or that of the rules.
-        return place._replace(gives_period=False) if begins_as_title else None
+        return place._replace(gives_period=False, may_be_own=True) if begins_as_title else None
     is_title = begins_as_title or words[: mention.start()].isupper() or not before
-    return place._replace(gives_period=is_title and _ends_title(mention, after))
+    return place._replace(
+        gives_period=is_title and _ends_title(mention, after),
+        may_be_own=begins_as_title and not _RANGE_GOES_ON.match(after),
+    )
+
+
+def _is_month_and_its_quarter(mentions: Sequence[re.Match[str]]) -> bool:
+    """Say whether the *mentions* of a line are a month and then its quarter, as in `THÁNG 3 QUÝ I`."""
+    match [months_named(mention[0]) for mention in mentions]:
+        case [Months() as month, Months() as quarter]:
+            return month.first == month.last and month.first in quarter.numbers
+    return False
 
 
 def _ends_title(mention: re.Match[str], after: str) -> bool:
