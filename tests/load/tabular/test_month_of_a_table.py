@@ -65,7 +65,7 @@ def test_a_measure_may_have_a_scale_in_its_title():
     ("header", "period"),
     [
         ("Diem thang 3", "t3"),
-        ("Diem thang 10", "t10"),
+        ("Diem thang 10/2026", "t10"),
         ("Điểm (thang 3 nam 2026)", "t3"),
         ("Điểm thang 10/2026", "t10"),
     ],
@@ -337,3 +337,41 @@ def test_a_title_that_gives_no_month_still_contradicts_a_copied_worksheet(tmp_pa
     assert marks(workbook(tmp_path, [line, HEADER, MARK], sheet="Tháng 3")) == MARCH
     assert refusal(workbook(tmp_path, [line, HEADER, MARK], sheet="Tháng 2")).code == "E619"
     assert marks(workbook(tmp_path, [line, "Kỳ: tháng 2", HEADER, MARK], sheet="Tháng 2")) == {"t2": 80}
+
+
+@pytest.mark.parametrize("sheet", ["Sheet1", "Tháng 3"])
+@pytest.mark.parametrize("header", ["Diem (thang 10)", "Diem thang 10"])
+def test_a_scale_without_diacritics_may_be_a_month(tmp_path, header, sheet):
+    assert refusal(workbook(tmp_path, table({header: 8}), sheet=sheet)).code == "E631"
+
+
+def test_the_table_may_show_that_it_is_a_month(tmp_path):
+    assert marks(workbook(tmp_path, table({"Diem thang 10": 8}), sheet="Tháng 10")) == {"t10": 8}
+    assert marks(workbook(tmp_path, table({"Diem thang 4": 3, "Diem thang 5": 4}))) == {"t4": 3, "t5": 4}
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("count", [3, 300])
+@pytest.mark.parametrize("names", ["unit", "Họ và tên"])
+def test_dicts_and_frames_refuse_the_same_scale(names, count):
+    rows = [{names: f"Cán bộ {n}", "Diem (thang 10)": 8} for n in range(count)]
+
+    with pytest.raises(cr.CovenantError, match="E631"):
+        cr.load(covenant(), reports=rows)
+    with pytest.raises(cr.CovenantError, match="E631"):
+        cr.score(covenant(), pl.DataFrame(rows))
+
+
+def in_rows(figures):
+    return [["Họ và tên", "Chỉ tiêu", "Kết quả"], *([LAN, name, value] for name, value in figures.items())]
+
+
+@pytest.mark.parametrize("layout", [table, in_rows])
+def test_december_in_januarys_table_needs_its_year(tmp_path, layout):
+    def january(figures):
+        return workbook(tmp_path, layout({"Điểm tháng 1": 80} | figures), sheet="Tháng 1")
+
+    assert refusal(january({"Điểm tháng 12": 60})).code == "E631"
+    assert marks(january({"Điểm tháng 12/2025": 60})) == {"t1": 80}
+    assert marks(january({"Điểm tháng 12/2026": 60})) == {"t1": 80, "t12": 60}
+    assert len(marks(january({f"Điểm tháng {month}": 60 for month in range(2, 13)}))) == 12

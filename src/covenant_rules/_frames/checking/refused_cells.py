@@ -20,11 +20,11 @@ from covenant_rules._load.reports.likely_slips import POINTS_AS_RATES
 from covenant_rules._load.reports.mergers import CANNOT_BE_SCORED
 from covenant_rules._load.tabular.cells import UNIT, Bundle, Cell
 from covenant_rules._load.tabular.grid import Grid
-from covenant_rules._load.tabular.period_checks import OTHER_YEAR
+from covenant_rules._load.tabular.period_checks import OTHER_YEAR, UNCLEAR_MONTH
 from covenant_rules._load.tabular.zero_figures import UNREAD_AS_ZERO
 
-# Another year is refused only at its first row, and concerns all rows that have it.
-BLOC_ERRORS = (CANNOT_BE_SCORED, NO_BLOC, POINTS_AS_RATES, OTHER_YEAR)
+# Another year and an unclear month are refused only at their first row, and concern all rows that have them.
+BLOC_ERRORS = (CANNOT_BE_SCORED, NO_BLOC, POINTS_AS_RATES, OTHER_YEAR, UNCLEAR_MONTH)
 
 
 def cells_at_fault(

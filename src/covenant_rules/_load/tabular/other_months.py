@@ -10,7 +10,7 @@ from covenant_rules._common.semantics import undone
 # The correction for these words, for columns that are shown for comparison, and for the titles that give a period.
 OWN_MONTH = "table-keeps-its-month"
 # Marks are out of 4, 5 or 10. With another number or with a year, `thang` is a month whose tone was forgotten.
-_SCALE = re.compile(r"\bthang (4|5|10)\b(?!\W*(n[aă]m\b|\d))", re.IGNORECASE)
+SCALE = re.compile(r"\bthang (4|5|10)\b(?!\W*(n[aă]m\b|\d))", re.IGNORECASE)
 # Birth, length of service, seniority, hiring and appointment. These are whole phrases, since a month may well stand
 # under `học sinh` (pupils), `sinh hoạt` (meetings) or `kết quả công tác` (results of work).
 _OWN_DATE = re.compile(
@@ -29,7 +29,7 @@ def is_scale(name: str, among: str) -> bool:
     >>> is_scale("thang 10", "Điểm (thang 10)"), is_scale("thang 10", "Diem thang 10")
     (True, False)
     """
-    return bool(_SCALE.fullmatch(name.strip("() .:"))) and _may_have_scale(among)
+    return bool(SCALE.fullmatch(name.strip("() .:"))) and _may_have_scale(among)
 
 
 def without_scale(text: str) -> str:
@@ -38,7 +38,7 @@ def without_scale(text: str) -> str:
     >>> without_scale("BẢNG ĐIỂM THANG 10"), without_scale("BẢNG ĐIỂM THANG 10/2026")
     ('BẢNG ĐIỂM', 'BẢNG ĐIỂM THANG 10/2026')
     """
-    return _SCALE.sub("", text).strip() if _may_have_scale(text) else text
+    return SCALE.sub("", text).strip() if _may_have_scale(text) else text
 
 
 def _may_have_scale(text: str) -> bool:

@@ -1,4 +1,4 @@
-"""Refuse a table that gives its figures two periods, or another year than their period has.
+"""Refuse a table that gives its figures two periods, an unclear one, or another year than their period has.
 
 The shortcuts for large tables ask `has_doubtful_periods`, and then leave the table to the ordinary reader.
 """
@@ -6,39 +6,52 @@ The shortcuts for large tables ask `has_doubtful_periods`, and then leave the ta
 from __future__ import annotations
 
 import re
-from collections.abc import Iterable, Iterator, Sequence
+from collections.abc import Iterable, Iterator, Mapping, Sequence
 
 from covenant_rules._common.diagnostics import Diagnostic, Span, diagnostic
 from covenant_rules._engine.scoring.period_names import YEAR
 from covenant_rules._load.tabular.caption_periods import NO_DOUBTS, Doubts
+from covenant_rules._load.tabular.cells import MEASURE
 from covenant_rules._load.tabular.grid import cell_text
 from covenant_rules._load.tabular.labels import PERIOD
+from covenant_rules._load.tabular.unclear_names import (
+    keys_of_columns,
+    name_of_column,
+    unclear_names,
+)
 from covenant_rules._load.tabular.vocabulary import Vocabulary
 lazy from covenant_rules._load.tabular.found_table import Table
 
 TWO_PERIODS = "E619"
 OTHER_YEAR = "E621"
+UNCLEAR_MONTH = "E631"
 _YEAR_CELL = re.compile(rf"(?:năm )?({YEAR})(?:\.0)?", re.IGNORECASE)
 
 Cells = tuple[object, ...]  # of one row, in the `dating_columns`
 
 
 def dating_columns(table: Table) -> list[int]:
-    """Return the columns of the period and of the year, as far as *table* has them and they need a check."""
+    """Return the columns of the period, the year and the measure, as far as *table* has them and they need a check."""
     layout = table.layout
-    if table.caption.doubts == NO_DOUBTS and layout.year_column is None:
-        return []
-    return list(filter(None, (layout.roles.get(PERIOD), layout.year_column)))
+    columns = [_column_of_names(table)]
+    if table.caption.doubts != NO_DOUBTS or layout.year_column is not None:
+        columns += [layout.roles.get(PERIOD), layout.year_column]
+    return list(filter(None, columns))
+
+
+def _column_of_names(table: Table) -> int | None:
+    """Return the column that names the measures in a table of one period, since those names may have other periods."""
+    return table.layout.roles.get(MEASURE) if table.caption.period else None
 
 
 def check_periods(table: Table, vocabulary: Vocabulary) -> Iterator[Diagnostic]:
     """Yield the refusals of the periods of *table*, each at the first row that it concerns."""
-    if table.caption.doubts == NO_DOUBTS and table.layout.year_column is None:
-        return
     columns = dating_columns(table)
     first_rows: dict[Cells, int] = {}
-    for row, values in table.read_rows():
-        first_rows.setdefault(tuple(cell_text(values[column - 1]) for column in columns), row)
+    if columns or table.caption.doubts != NO_DOUBTS:
+        for row, values in table.read_rows():
+            first_rows.setdefault(tuple(cell_text(values[column - 1]) for column in columns), row)
+    yield from _unclear_months(table, first_rows, vocabulary)
     # A title concerns all rows, and is refused once.
     by_place: dict[Span | None, Diagnostic] = {}
     for cells, row in first_rows.items():
@@ -49,10 +62,32 @@ def check_periods(table: Table, vocabulary: Vocabulary) -> Iterator[Diagnostic]:
 
 def has_doubtful_periods(table: Table, rows: Iterable[Cells], vocabulary: Vocabulary) -> bool:
     """Say whether `check_periods` would refuse *table* if it had *rows* with these cells."""
-    if not dating_columns(table):
-        rows = [()]
     any_row = table.header_end
-    return any(any(_refusals(table, cells, any_row, vocabulary)) for cells in rows)
+    first_rows = dict.fromkeys(rows if dating_columns(table) else [()], any_row)
+    if any(_unclear_months(table, first_rows, vocabulary)):
+        return True
+    return any(any(_refusals(table, cells, any_row, vocabulary)) for cells in first_rows)
+
+
+def _unclear_months(
+    table: Table, first_rows: Mapping[Cells, int], vocabulary: Vocabulary
+) -> Iterator[Diagnostic]:
+    """Yield a refusal for each name of a column or a row whose month has two readings."""
+    if not vocabulary.covenant.periods:
+        return
+    layout = table.layout
+    keys = keys_of_columns(layout)
+    places = {name_of_column(layout, each): (table.header_end, each) for each in layout.figures}
+    if column := _column_of_names(table):
+        for cells, row in first_rows.items():
+            name = cell_text(cells[0])
+            if key := vocabulary.key_for(name):
+                keys[name] = key
+                places.setdefault(name, (row, column))
+    titles = {period.id: period.title for period in vocabulary.covenant.periods}
+    for name in unclear_names(keys, table.caption.period, vocabulary):
+        period = titles[keys[name].partition("@")[2]]
+        yield diagnostic(UNCLEAR_MONTH, table.grid.span(*places[name]), name=name, period=period)
 
 
 def caption_refusals(
