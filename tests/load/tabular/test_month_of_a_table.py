@@ -97,8 +97,19 @@ def test_a_worksheet_or_a_label_may_lack_the_tone_of_its_month(tmp_path, name):
         "BẢNG ĐIỂM NĂM HỌC 2025-2026",
         "DANH SÁCH CÁN BỘ TUYỂN DỤNG NĂM 2025",
         "KẾT QUẢ SO VỚI NĂM 2025",
-        "KẾT QUẢ THÁNG 2/2026 ĐẾN 3/2026",
-        "KẾT QUẢ THÁNG 2/2026 - 3/2026",
+        "KẾT QUẢ THÁNG 1/2026 ĐẾN 3/2026",
+        "KẾT QUẢ THÁNG 1/2026 - 3/2026",
+        "KẾT QUẢ TỪ THÁNG 12 ĐẾN THÁNG 2",
+        "BẢNG ĐIỂM (Ban hành kèm theo Quy chế tháng 2/2026)",
+        "BẢNG ĐIỂM (lập tháng 4/2026)",
+        "Phụ lục kèm theo báo cáo tháng 4/2026",
+        "BẢNG ĐIỂM THÁNG    NĂM 2026",
+        "BẢNG ĐIỂM CHÀO MỪNG CÁCH MẠNG THÁNG TÁM",
+        "BẢNG ĐIỂM CHÀO MỪNG NGÀY 20 THÁNG 11",
+        "TRƯỜNG MẦM NON THÁNG TÁM",
+        "Thời gian nộp: từ 01/4/2026 đến 05/4/2026",
+        "Số liệu tính đến ngày 02/4/2026",
+        "Kỳ: từ 26/12/2025 đến 25/1/2026",
     ],
 )
 def test_a_line_that_is_about_something_else_gives_no_month_and_does_no_harm(tmp_path, line):
@@ -331,12 +342,30 @@ def test_the_school_year_of_something_else_does_no_harm(tmp_path, line):
         "BẢNG ĐIỂM THÁNG 3 QUÝ I NĂM 2026",
         "BẢNG ĐÁNH GIÁ THEO TIÊU CHÍ THÁNG 3/2026",
         "BẢNG ĐIỂM THI ĐUA THÁNG 3 CHÀO MỪNG NGÀY 26/3",
+        "BẢNG ĐIỂM CHÀO MỪNG ĐẠI HỘI THÁNG 3/2026",
+        "PHÒNG KẾ TOÁN - BẢNG ĐIỂM THÁNG BA NĂM 2026",
+        "KẾT QUẢ THÁNG 3 SO VỚI THÁNG 2",
+        "KẾT QUẢ THÁNG 3, PHƯƠNG HƯỚNG THÁNG 4",
+        "Kỳ: từ 01/3/2026 đến 31/3/2026",
+        "(Từ ngày 1 tháng 3 đến ngày 31 tháng 3 năm 2026)",
     ],
 )
 def test_a_title_that_gives_no_month_still_contradicts_a_copied_worksheet(tmp_path, line):
+    assert refusal(workbook(tmp_path, [line, HEADER, MARK], name="T2")).code == "E619"
     assert marks(workbook(tmp_path, [line, HEADER, MARK], sheet="Tháng 3")) == MARCH
     assert refusal(workbook(tmp_path, [line, HEADER, MARK], sheet="Tháng 2")).code == "E619"
     assert marks(workbook(tmp_path, [line, "Kỳ: tháng 2", HEADER, MARK], sheet="Tháng 2")) == {"t2": 80}
+
+
+def test_a_title_of_another_quarter_contradicts_a_month(tmp_path):
+    assert marks(workbook(tmp_path, ["BẢNG ĐIỂM QUÝ I", HEADER, MARK], sheet="T3")) == MARCH
+    assert refusal(workbook(tmp_path, ["BẢNG ĐIỂM QUÝ II", HEADER, MARK], sheet="T3")).code == "E619"
+
+
+def test_an_unclear_title_contradicts_a_copied_week(tmp_path):
+    rows = ["BẢNG ĐIỂM THEO TIÊU CHÍ TUẦN 5", HEADER, MARK]
+    assert marks(workbook(tmp_path, rows, sheet="Tuần 5"), WEEKS) == {"w5": 80}
+    assert refusal(workbook(tmp_path, rows, sheet="Tuần 4"), WEEKS).code == "E619"
 
 
 @pytest.mark.parametrize("sheet", ["Sheet1", "Tháng 3"])

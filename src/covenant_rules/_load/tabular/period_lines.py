@@ -10,7 +10,7 @@ The patterns are matched in lower case and without diacritics.
 from __future__ import annotations
 
 import re
-from collections.abc import Mapping, Sequence
+from collections.abc import Mapping
 from datetime import date
 from typing import NamedTuple
 
@@ -18,7 +18,7 @@ from covenant_rules._common.language import fold_for_search
 from covenant_rules._common.memo import once_per_value
 from covenant_rules._common.semantics import undone
 from covenant_rules._engine.model.terms import Period
-from covenant_rules._engine.scoring.period_names import YEAR, Months, months_named
+from covenant_rules._engine.scoring.period_names import YEAR, Months
 from covenant_rules._load.tabular.labels import MAX_LABEL_LENGTH
 from covenant_rules._load.tabular.other_months import (
     OWN_MONTH,
@@ -30,7 +30,7 @@ from covenant_rules._load.tabular.other_months import (
 from covenant_rules._load.tabular.vocabulary import Vocabulary
 
 # `tháng 3 năm 2026`, `Quý I/2026` or `6 tháng đầu năm` inside a line.
-_MENTION = re.compile(
+MENTION = re.compile(
     r"\b(?:(?:0?6|sau) thang (?:dau|cuoi)(?: nam)?|thang ?\d\d?|qu[yi] (?:0?[1-4]|iv|i{1,3}))\b"
     rf"(?:(?: ?[/.,–-] ?| )(?:nam )?{YEAR}\b(?! ?[–-] ?{YEAR}))?|\b[tq]\d\d?[/.]{YEAR}\b"
 )
@@ -52,12 +52,12 @@ _IN_BLANKS = re.compile(r"\W*(thang|qu[yi]) ?:")
 # `Kỳ báo cáo` (period of the report), `Thời gian` (time).
 _PERIOD_LABEL = re.compile(r"\b(k[yi]|thang|qu[yi]|dot|thoi gian|thoi diem|period|month|quarter)\b")
 # `Bảng` (table), `Báo cáo` (report), `Kết quả` (results), `Phiếu` (sheet), `Thi đua` (emulation).
-_TITLE = re.compile(
+TITLE = re.compile(
     r"(bang|bieu|bao cao|ket qua|tong hop|phieu|danh sach|danh gia|xep loai|cham diem|so lieu"
     r"|thi dua|thong ke|theo doi|phu luc)\b"
 )
 # `so với` (compared with), `cùng kỳ` (the same period of last year), `tháng trước` (last month).
-_COMPARISON = re.compile(r"\b(so voi|so sanh|cung k[yi]|doi chieu|(nam|k[yi]|thang) truoc)\b")
+COMPARISON = re.compile(r"\b(so voi|so sanh|cung k[yi]|doi chieu|(nam|k[yi]|thang) truoc)\b")
 # Before a month, these words make it another than the table's.
 _OF_OTHER_TIME = re.compile(
     r"\bngay\W*\d*\W*$"  # a day, perhaps left blank: `ngày 5 tháng 12`
@@ -74,7 +74,7 @@ _REFERENCE = re.compile(
 # `đối với viên chức` (for the staff) or `- Phòng Kế toán`.
 _END_OF_TITLE = re.compile(r"[ .,:]*((cua |doi voi |[–—-] ?[a-z]).+)?")
 # After a month, these begin the other end of a range: `tháng 1/2026 đến 3/2026`.
-_RANGE_GOES_ON = re.compile(r"\W*(den|toi|va|\d\d?)\b")
+RANGE_GOES_ON = re.compile(r"\W*(den|toi|va|\d\d?)\b")
 _DAY = re.compile(r"\b[0-3]?\d $")  # of `Phường 2 tháng 9`, a ward that is named after that day
 _ONLY_YEAR = re.compile(rf"\W*nam:? ?({YEAR})\W*")
 _YEAR_IN_TITLE = re.compile(rf" nam ({YEAR})\b")
@@ -98,7 +98,6 @@ class Place(NamedTuple):
     period: str | None
     months: Months | None
     gives_period: bool = True  # or the months stand inside other words, and only their year counts
-    may_be_own: bool = False  # a title's period that is too unclear to give, but not to contradict
     is_unknown_week: bool = False  # the covenant has weeks, but not this one
 
 
@@ -135,7 +134,7 @@ def _place_behind_label(line: str, vocabulary: Vocabulary) -> Place | None:
     *labels, answer = line.split(":")
     written_label = labels[-1].strip("( ")
     label = fold_for_search(written_label)
-    if any(pattern.search(label) for pattern in (_COMPARISON, _OF_OTHER_TIME, _REFERENCE)):
+    if any(pattern.search(label) for pattern in (COMPARISON, _OF_OTHER_TIME, _REFERENCE)):
         return None
     is_title = _title_words().match(label) is not None
     asks_for_period = _PERIOD_LABEL.search(label) or (label == "tuan" and _weeks(vocabulary))
@@ -168,17 +167,16 @@ def place_of_title(line: str, vocabulary: Vocabulary) -> Place | None:
     """Return the one week, month or quarter that a *line* names among other words, unless it is of something else."""
     text = without_scale(line)
     has_week = _weeks(vocabulary) and _WEEK.search(fold_for_search(text))
-    pattern = _WEEK if has_week else _MENTION
+    pattern = _WEEK if has_week else MENTION
     # A remark in brackets does not count, unless only it names a period.
     words = _REMARK.sub("", text)
     if not pattern.search(fold_for_search(words)):
         words = text.replace("(", "").replace(")", "")
     bare = _as_formerly_read(words, vocabulary) if undone(OWN_MONTH) else fold_for_search(words)
     mentions = list(pattern.finditer(bare))
-    is_with_quarter = _is_month_and_its_quarter(mentions)
-    if len(mentions) != 1 and not is_with_quarter:
+    if len(mentions) != 1:
         return None
-    mention = mentions[0]
+    (mention,) = mentions
     before, after = bare[: mention.start()], bare[mention.end() :]
     title_words = _title_words()
     begins_as_title = title_words.match(before) is not None
@@ -189,31 +187,20 @@ def place_of_title(line: str, vocabulary: Vocabulary) -> Place | None:
         place = _place_of_week(mention, vocabulary, line)
     else:
         place = place_of_name(_with_its_year(mention, line, vocabulary), vocabulary, line)
-    if place is None or is_date or _COMPARISON.search(bare) or _OF_OTHER_TIME.search(before):
+    if place is None or is_date or COMPARISON.search(bare) or _OF_OTHER_TIME.search(before):
         return None
-    if is_with_quarter or _REFERENCE.search(before):
+    if _REFERENCE.search(before):
         # In `BẢNG ĐIỂM THEO QUY CHẾ THÁNG 3` (by the rules), the month may be the table's or that of the rules.
-        return place._replace(gives_period=False, may_be_own=True) if begins_as_title else None
+        return place._replace(gives_period=False) if begins_as_title else None
     is_title = begins_as_title or words[: mention.start()].isupper() or not before
-    return place._replace(
-        gives_period=is_title and _ends_title(mention, after),
-        may_be_own=begins_as_title and not _RANGE_GOES_ON.match(after),
-    )
-
-
-def _is_month_and_its_quarter(mentions: Sequence[re.Match[str]]) -> bool:
-    """Say whether the *mentions* of a line are a month and then its quarter, as in `THÁNG 3 QUÝ I`."""
-    match [months_named(mention[0]) for mention in mentions]:
-        case [Months() as month, Months() as quarter]:
-            return month.first == month.last and month.first in quarter.numbers
-    return False
+    return place._replace(gives_period=is_title and _ends_title(mention, after))
 
 
 def _ends_title(mention: re.Match[str], after: str) -> bool:
     """Say whether the words *after* a period leave it the table's own. After its year, all but a range do."""
     if undone(OWN_MONTH):
         return _FORMER_END_OF_TITLE.fullmatch(after) is not None
-    if re.search(YEAR, mention[0]) and not _RANGE_GOES_ON.match(after):
+    if re.search(YEAR, mention[0]) and not RANGE_GOES_ON.match(after):
         return True
     return _END_OF_TITLE.fullmatch(_SCHOOL_YEAR.sub("", after).rstrip(" –—-")) is not None
 
@@ -224,12 +211,12 @@ def year_of_title(line: str) -> Place | None:
         return None
     bare = fold_for_search(without_scale(_REMARK.sub("", line)))
     year = _YEAR_IN_TITLE.search(bare)
-    if year is None or not _TITLE.match(bare) or len(re.findall(YEAR, bare)) > 1:
+    if year is None or not TITLE.match(bare) or len(re.findall(YEAR, bare)) > 1:
         return None
     before, after = bare[: year.start()], bare[year.end() :]
     if (
         _is_of_something_else(before, bare)
-        or _MENTION.search(bare)
+        or MENTION.search(bare)
         or not _END_OF_TITLE.fullmatch(after)
     ):
         return None
@@ -248,7 +235,7 @@ def periods_outside_school_year(line: str, vocabulary: Vocabulary) -> list[str]:
     before = bare[: school_year.start()].strip("( ")
     if "hoc" not in school_year[0] or _is_of_something_else(before, bare):
         return []
-    if before and not (_TITLE.match(before) or _MENTION.match(before) or _TERM.match(before)):
+    if before and not (TITLE.match(before) or MENTION.match(before) or _TERM.match(before)):
         return []
     names, opening = vocabulary.period_names, _opening_of_school_year(vocabulary)
     outside = []
@@ -264,7 +251,7 @@ def periods_outside_school_year(line: str, vocabulary: Vocabulary) -> list[str]:
 def _is_of_something_else(before: str, title: str) -> bool:
     """Say whether a year in a *title* is not the table's own, given the words *before* that year."""
     return bool(
-        _COMPARISON.search(title)
+        COMPARISON.search(title)
         or _REFERENCE.search(before)
         or _OF_OTHER_TIME.search(before)
         or names_own_date(before)
@@ -272,7 +259,7 @@ def _is_of_something_else(before: str, title: str) -> bool:
 
 
 def _title_words() -> re.Pattern[str]:
-    return _FORMER_TITLE if undone(OWN_MONTH) else _TITLE
+    return _FORMER_TITLE if undone(OWN_MONTH) else TITLE
 
 
 def _with_its_year(mention: re.Match[str], line: str, vocabulary: Vocabulary) -> str:
