@@ -6,6 +6,7 @@ from datetime import date
 import docx
 import polars as pl
 import pytest
+from attrs import evolve
 from tests.support.staff_years import (
     FROM_JULY,
     UNTIL_JUNE,
@@ -66,6 +67,14 @@ def test_a_raise_from_three_places_to_half_of_four_units_is_refused():
         winners(bloc)
 
     assert error_codes(error) == {"E684"}
+
+
+def test_results_can_be_shown_beside_a_refused_raise():
+    """A host decides by a policy that it passes in, so that its pages open to remove the decision."""
+    bloc = after_mergers(at_most=1)
+    standings = evolve(cr.score(bloc), bloc=evolve(bloc, awards=None))
+
+    assert "a" in cr.conclude(standings, bloc.awards).classes.values()
 
 
 def test_a_raise_is_measured_without_those_on_leave():
