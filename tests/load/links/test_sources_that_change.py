@@ -220,6 +220,19 @@ def test_next_year_adds_up_all_year_a_figure_that_began_in_july():
     assert cr.score(cr.load(parts.pop("covenant"), **parts, sources={"s": quarters}))["lan"].total == 99 - 10
 
 
+def test_next_year_adds_up_all_year_a_figure_that_began_in_the_last_period():
+    table = covenant([mark(), per_case("overdue", valid=m.Dates(first=date(2026, 10, 1)))], "overdue")
+    reports = rows("work", lan=[99] * 4) + rows("overdue", lan=[None, None, None, 4])
+    quarters = cr.load(table, registrations=people("lan"), reports=reports)
+    overdue = m.Link(from_="s", take="figure", of="overdue", period="q4", over="sum")
+    whole = covenant([mark(), per_case("overdue")], "overdue", periods=())
+    year = linked(whole, quarters, {"work": points_of("work"), "overdue": overdue}, registrations=people("lan"))
+    parts = cr.next_year(year)
+
+    assert parts["links"]["figures"]["overdue"]["period"] == "q1..q4"
+    assert any(line.endswith("overdue (q4 → q1..q4)") for line in review_lines(year, parts, "en"))
+
+
 def test_next_year_keeps_a_sum_over_fewer_periods_than_the_source_asks_for():
     asked = m.Criterion("asked", "Overdue reports", 0, indicator=m.Indicator("overdue", "lower"))
     parts = cr.next_year(year_of_sums(asked, overdue="q3..q4"))

@@ -34,16 +34,22 @@ def summed_term(link: Link, covenant: Covenant) -> Term | None:
     Raises:
         ReportError: the link names a range that the covenant lacks.
     """
+    term = term_of_sum(link, covenant)
+    is_one_figure = term is not None and len(term.periods) == 1 and ".." not in str(link.period)
+    return None if is_one_figure else term
+
+
+def term_of_sum(link: Link, covenant: Covenant) -> Term | None:
+    """Return the periods that a *link* with `over: sum` names for a figure, even if that is a single one."""
     adds_figures = link.take is Take.FIGURE and link.over is Over.SUM and link.is_ is None
     if not adds_figures or link.period is None or "@" in link.of[0]:
         return None
     if ".." in link.period:
         return term_written(covenant, link.period)
     try:
-        term = term_written(covenant, link.period)
+        return term_written(covenant, link.period)
     except ReportError:  # it is reported with the figure, like any other unknown period
         return None
-    return term if len(term.periods) > 1 else None
 
 
 def takes_sums(shape: Links, source: str) -> bool:

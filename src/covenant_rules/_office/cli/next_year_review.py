@@ -26,7 +26,7 @@ from covenant_rules._engine.rules.indicators import TARGET
 from covenant_rules._engine.rules.ready import placeholders
 from covenant_rules._load.definition import definition
 from covenant_rules._load.links.movements import ended_movements
-from covenant_rules._load.links.period_sums import summed_term
+from covenant_rules._load.links.period_sums import term_of_sum
 from covenant_rules._load.links.structuring import LAST_YEAR, YEAR
 from covenant_rules._load.links.succession import abbreviated_list
 from covenant_rules._load.next_values import dated_edition, lists_at_the_end
@@ -126,7 +126,7 @@ def _partial_sums(bloc: Bloc, new: Parts) -> list[str]:
 
 
 def _sums_part_of_year(link: Link, source: Covenant) -> bool:
-    term = summed_term(link, source)
+    term = term_of_sum(link, source)
     return term is not None and len(term.periods) < len(source.periods)
 
 
