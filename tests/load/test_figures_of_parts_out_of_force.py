@@ -118,6 +118,33 @@ def test_an_old_column_may_stay_where_nothing_is_lost(covenant, figures, total, 
     assert outcome(covenant(), figures) == (total, warnings)
 
 
+@pytest.mark.parametrize("asked_by", ["condition", "tie-breaker", "nothing"])
+@pytest.mark.parametrize("units", [None, [m.Registration("lan", "Lan")]])
+def test_a_figure_that_the_form_asks_for_gets_no_warning(asked_by, units):
+    ranking = m.Ranking("dense", "rounded", "shared", [{"lowest": "late"}] if asked_by == "tie-breaker" else [])
+    covenant = table(mark("work", 100), cases("late", 2, NEW), ranking=ranking)
+    few_late = [{"measure": {"of": "late", "over": "sum", "is": "<= 2"}}] if asked_by == "condition" else []
+    classes = [
+        {"id": "a", "title": "A", "points": ">= 90", "when": few_late, "otherwise": "next"},
+        {"id": "b", "title": "B", "points": "< 90"},
+    ]
+    awards = {"covenant": "covenant", "compare": "rounded", "vetoed": "none", "classes": classes}
+    rows = [{"unit": "lan", "work@q1": 95, "late@q1": 3}]
+
+    warnings = cr.load(covenant, registrations=units, awards=awards, reports=rows).warnings
+
+    assert ("W584" in {warning.code for warning in warnings}) == (asked_by == "nothing")
+
+
+def test_a_figure_that_breaks_ties_hides_no_warning_on_another():
+    ranking = m.Ranking("dense", "rounded", "shared", [{"lowest": "late"}])
+    covenant = table(mark("work", 100), cases("late", 2, NEW), cases("smoking", 1, NEW), ranking=ranking)
+    rows = [{"unit": "lan", "work@q1": 95, "late@q1": 3, "smoking@q2": 1}]
+
+    for warnings in (cr.load(covenant, reports=rows).warnings, cr.score(covenant, pl.DataFrame(rows)).warnings):
+        assert [each.values["measure"].en for each in warnings if each.code == "W584"] == ["smoking@q2"]
+
+
 def test_the_first_of_some_levels_is_no_filler():
     rule = {"rule": "core.levels", "with_": {"levels": {"poor": 50, "good": 100}}}
     covenant = table(m.Criterion("rating", "Rating", 100, valid=OLD, **rule), mark("work", 100, NEW))
