@@ -368,10 +368,18 @@ def test_an_unclear_title_contradicts_a_copied_week(tmp_path):
     assert refusal(workbook(tmp_path, rows, sheet="Tuần 4"), WEEKS).code == "E619"
 
 
-@pytest.mark.parametrize("sheet", ["Sheet1", "Tháng 3"])
-@pytest.mark.parametrize("header", ["Diem (thang 10)", "Diem thang 10"])
-def test_a_scale_without_diacritics_may_be_a_month(tmp_path, header, sheet):
-    assert refusal(workbook(tmp_path, table({header: 8}), sheet=sheet)).code == "E631"
+@pytest.mark.parametrize(
+    ("header", "column", "sheet"),
+    [("Diem (thang 10)", {}, "Sheet1"), ("Diem thang 10", {}, "Tháng 3"), ("Diem thang 10", {"Ky": "T3"}, "Sheet1")],
+)
+def test_a_scale_without_diacritics_may_be_a_month(tmp_path, header, column, sheet):
+    assert refusal(workbook(tmp_path, table(column | {header: 8}), sheet=sheet)).code == "E631"
+
+
+@pytest.mark.parametrize("month", [4, 5, 10])
+def test_a_month_without_its_tone_is_read_where_nothing_else_gives_a_period(tmp_path, month):
+    path = workbook(tmp_path, table({f"Diem thang {month}": 80}), name=f"diem-thang-{month}")
+    assert marks(path) == {f"t{month}": 80}
 
 
 def test_the_table_may_show_that_it_is_a_month(tmp_path):

@@ -85,7 +85,9 @@ def _unclear_months(
                 keys[name] = key
                 places.setdefault(name, (row, column))
     titles = {period.id: period.title for period in vocabulary.covenant.periods}
-    for name in unclear_names(keys, table.caption.period, vocabulary):
+    for name in unclear_names(
+        keys, table.caption.period, vocabulary, has_period_column=PERIOD in layout.roles
+    ):
         period = titles[keys[name].partition("@")[2]]
         yield diagnostic(UNCLEAR_MONTH, table.grid.span(*places[name]), name=name, period=period)
 

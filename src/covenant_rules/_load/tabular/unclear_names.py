@@ -18,14 +18,16 @@ from covenant_rules._load.tabular.vocabulary import Vocabulary
 _MONTH_WITHOUT_TONE = re.compile(r"\bthang \d", re.IGNORECASE)
 
 
-def unclear_names(keys: Mapping[str, str], own_period: str, vocabulary: Vocabulary) -> list[str]:
+def unclear_names(
+    keys: Mapping[str, str], own_period: str, vocabulary: Vocabulary, *, has_period_column: bool
+) -> list[str]:
     """Return those names of a table's figures that may not mean the period which was read in them.
 
     *keys* has what each name was read as, such as `diem@t12`. *own_period* is the table's, or "".
     """
     periods = {name: key.partition("@")[2] for name, key in keys.items()}
     unclear = {
-        *_possible_scales(keys, vocabulary),
+        *_possible_scales(keys, vocabulary, has_other_period=bool(own_period) or has_period_column),
         *_possibly_of_last_year(periods, own_period, vocabulary),
     }
     return [
@@ -35,8 +37,13 @@ def unclear_names(keys: Mapping[str, str], own_period: str, vocabulary: Vocabula
     ]
 
 
-def _possible_scales(keys: Mapping[str, str], vocabulary: Vocabulary) -> Iterator[str]:
-    """Yield names such as `KPI (thang 10)`, unless the table spells another month without its tone too."""
+def _possible_scales(
+    keys: Mapping[str, str], vocabulary: Vocabulary, *, has_other_period: bool
+) -> Iterator[str]:
+    """Yield names such as `KPI (thang 10)`, unless the table spells another month without its tone too.
+
+    Without brackets, `Diem thang 10` is in doubt only where the table gives a period in another place.
+    """
     # Among words with diacritics, a scale was not read as a month in the first place.
     toneless = {
         name: key
@@ -49,8 +56,10 @@ def _possible_scales(keys: Mapping[str, str], vocabulary: Vocabulary) -> Iterato
         measure = vocabulary.measures.get(key)
         is_mark = measure is not None and measure.quantity.unit in (Unit.POINTS, Unit.NUMBER)
         scale = SCALE.search(name)
+        if scale is None or not (has_other_period or f"({scale[0]})" in name):
+            continue
         # In `KPI (thang 10) T3`, the period was read from other words than the scale.
-        if is_mark and scale and vocabulary.period(scale[0]) == key.partition("@")[2]:
+        if is_mark and vocabulary.period(scale[0]) == key.partition("@")[2]:
             yield name
 
 
