@@ -324,6 +324,11 @@ def test_a_school_year_counts_apart_from_its_month(tmp_path, periods, right, lin
     assert refusal(titled("2024-2025"), periods).code == "E621"
 
 
+@pytest.mark.parametrize("years", ["2025-2026", "2026-2027"])
+def test_august_may_end_one_school_year_or_begin_the_next(tmp_path, years):
+    assert marks(workbook(tmp_path, [f"NĂM HỌC {years}", HEADER, MARK], sheet="Tháng 8")) == {"t8": 80}
+
+
 def test_last_school_years_summary_is_refused(tmp_path):
     rows = ["BẢNG ĐIỂM NĂM HỌC 2025-2026", *table({"Điểm tháng 9": 60, "Điểm tháng 10": 80})]
     assert refusal(workbook(tmp_path, rows), SCHOOL).code == "E621"

@@ -226,7 +226,7 @@ def year_of_title(line: str) -> Place | None:
 def periods_outside_school_year(line: str, vocabulary: Vocabulary) -> list[str]:
     """Return the periods that are not of the school year which a *line* gives, alone or in a title.
 
-    For `NĂM HỌC 2025-2026` under a covenant for 2026, those are August to December.
+    For `NĂM HỌC 2025-2026` under a covenant for 2026, those are September to December.
     """
     bare = fold_for_search(_REMARK.sub("", line) or line) if len(line) <= MAX_LABEL_LENGTH else ""
     school_year = _SCHOOL_YEAR.search(bare)
@@ -243,6 +243,8 @@ def periods_outside_school_year(line: str, vocabulary: Vocabulary) -> list[str]:
         months = names.months_of(period.id)
         numbers = months.numbers if months else ()
         years = {int(school_year[1 if number >= opening else 2]) for number in numbers}
+        if _AUGUST in numbers:  # offices count it to either school year
+            years |= {int(school_year[1]), int(school_year[2])}
         if years and all(names.is_of_other_year(period.id, year) for year in years):
             outside.append(period.id)
     return outside
