@@ -12,6 +12,7 @@ from tests.load.tabular.monthly_marks import (
     LAN,
     MARK,
     MONTHS,
+    QUARTERS,
     SCHOOL,
     covenant,
     load,
@@ -353,6 +354,8 @@ def test_the_school_year_of_something_else_does_no_harm(tmp_path, line):
         "KẾT QUẢ THÁNG 3, PHƯƠNG HƯỚNG THÁNG 4",
         "Kỳ: từ 01/3/2026 đến 31/3/2026",
         "(Từ ngày 1 tháng 3 đến ngày 31 tháng 3 năm 2026)",
+        "Thời gian: 01/03/2026 - 31/03/2026",
+        "BẢNG ĐIỂM (01/3 - 31/3/2026)",
     ],
 )
 def test_a_title_that_gives_no_month_still_contradicts_a_copied_worksheet(tmp_path, line):
@@ -360,6 +363,39 @@ def test_a_title_that_gives_no_month_still_contradicts_a_copied_worksheet(tmp_pa
     assert marks(workbook(tmp_path, [line, HEADER, MARK], sheet="Tháng 3")) == MARCH
     assert refusal(workbook(tmp_path, [line, HEADER, MARK], sheet="Tháng 2")).code == "E619"
     assert marks(workbook(tmp_path, [line, "Kỳ: tháng 2", HEADER, MARK], sheet="Tháng 2")) == {"t2": 80}
+
+
+@pytest.mark.parametrize(
+    "line",
+    [
+        "BẢNG ĐIỂM (theo Quy chế tháng 12/2025)",
+        "BẢNG ĐIỂM THI ĐUA KỶ NIỆM NGÀY THÀNH LẬP ĐẢNG (03/02/1930 - 03/02/2026)",
+        "Thi đua lập thành tích chào mừng 30/4 - 1/5",
+        "BẢNG ĐIỂM THI ĐUA CHÀO MỪNG 20 THÁNG 11",
+        "BẢNG ĐIỂM HÀNG THÁNG TƯ PHÁP - HỘ TỊCH",
+        "BÁO CÁO QUÝ I VÀ KẾ HOẠCH THÁNG 4",
+        "BẢNG ĐIỂM QUÝ I (lũy kế từ tháng 1)",
+        "Số liệu từ đầu năm",
+        "Thời gian chấm: từ 01/4 đến 05/4/2026",
+        "Thời gian thi đua: từ 16/11/2025 đến 15/11/2026",
+        "Kỳ Anh, tháng 4 năm 2026",
+        "Kỷ luật: khiển trách tháng 12/2025",
+        "Từ tháng 1/2026 áp dụng thang điểm mới",
+    ],
+)
+def test_the_time_of_something_else_does_not_contradict_a_worksheet(tmp_path, line):
+    assert marks(workbook(tmp_path, [line, HEADER, MARK], sheet="Tháng 3")) == MARCH
+
+
+def test_a_year_from_december_may_count_its_own_quarters(tmp_path):
+    path = workbook(tmp_path, ["BẢNG ĐIỂM QUÝ I", HEADER, MARK], sheet="Tháng 12")
+    assert marks(path, FROM_DECEMBER) == {"t12": 80}
+
+
+def test_a_title_that_names_its_quarter_may_name_a_month_too(tmp_path):
+    rows = ["BẢNG ĐIỂM QUÝ I THEO QUY CHẾ THÁNG 12", HEADER, MARK]
+    assert marks(workbook(tmp_path, rows, sheet="Quý 1"), QUARTERS) == {"q1": 80}
+    assert refusal(workbook(tmp_path, rows, sheet="Quý 4"), QUARTERS).code == "E619"
 
 
 def test_a_title_of_another_quarter_contradicts_a_month(tmp_path):

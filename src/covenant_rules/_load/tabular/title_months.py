@@ -9,7 +9,7 @@ from __future__ import annotations
 import re
 
 from covenant_rules._common.language import fold_for_search
-from covenant_rules._engine.scoring.period_names import months_named
+from covenant_rules._engine.scoring.period_names import Months, months_named
 from covenant_rules._load.tabular.labels import MAX_LABEL_LENGTH
 from covenant_rules._load.tabular.other_months import names_own_date, without_scale
 from covenant_rules._load.tabular.period_lines import (
@@ -22,22 +22,30 @@ from covenant_rules._load.tabular.period_lines import (
 )
 from covenant_rules._load.tabular.vocabulary import Vocabulary
 
-# A title, a label such as `Kỳ` (period), `Từ ngày` (from the day) or a period, perhaps after the office's name.
+# A title or a period, perhaps after the office's name; the label `Kỳ` (period) or `Thời gian` (time); or `Từ … đến`
+# (from … to). Other words after such a label, as in `Thời gian họp` (of the meeting), make it another time.
 _BEGINNING = re.compile(
-    rf"(^\W*|[–—-] )({TITLE.pattern}|(k[yi]|thoi gian)\b|tu (ngay|thang|\d)|{MENTION.pattern})"
+    rf"(^\W*|[–—-] )({TITLE.pattern}|{MENTION.pattern})"
+    r"|^\W*((k[yi]|thoi gian)( bao cao| danh gia| thi dua| tinh diem)?(:| tu )|tu .* den )"
 )
-# From these words on, or to the end of their brackets, a title speaks of plans, an anniversary, or another paper.
+# From these words on, or to the end of their brackets, a title speaks of plans, a running total, or another paper.
 _SOMETHING_ELSE = re.compile(
-    rf"({COMPARISON.pattern}|\b(phuong huong|cach mang|ban hanh|can cu|kem theo|nop)\b"
-    r"|\b(lap|gui|in|cap nhat) thang)[^)]*"
+    rf"({COMPARISON.pattern}|\b(phuong huong|cach mang|luy ke tu|ban hanh|can cu|kem theo|nop)\b"
+    r"|(,| va) (ke hoach|nhiem vu)|\(theo |\b(lap|gui|in|cap nhat) thang)[^)]*"
 )
-# `26/3/2026` or `ngày 26 tháng 3 năm 2026`; the group is the month.
-_DAY = r"(?:(?:ngay )?\b\d\d?/|ngay\W*\d* ?thang )(\d\d?)\b(?:(?:/| nam )\d+)?"
+# `chào mừng 30/4 - 1/5` or `kỷ niệm 2 tháng 9`: the days of an anniversary, which are no range and no month.
+_ANNIVERSARY = re.compile(
+    r"\b(chao mung|k[yi] niem)\b(?:(?!\btu ).)*?\b\d\d?(/| thang )\d\d?\b[\d/ –-]*"
+)
+# `26/3/2026` or `ngày 26 tháng 3 năm 2026`; the groups are the month and the year.
+_DAY = r"(?:(?:ngay )?\b\d\d?/|ngay\W*\d* ?thang )(\d\d?)\b((?:/| nam )\d+)?"
 _RANGE_OF_DAYS = re.compile(rf"{_DAY} ?(?:den(?: het)?|[–-]) ?{_DAY}")
 _WORDS = "một,hai,ba,tư,năm,sáu,bảy,tám,chín,mười,mười một,mười hai"
 _NUMBERS = {word: number for number, word in enumerate(_WORDS.split(","), 1)} | {"giêng": 1}
-# The longest word is tried first. In `tháng năm 2026`, the month was left blank before `năm` (year).
-_IN_WORDS = re.compile(rf"tháng ({'|'.join(reversed(_NUMBERS))})\b(?!(?<=năm):? (\d|học))")
+# The longest word is tried first. `Hàng tháng` is monthly, and in `tháng năm 2026` the month was left blank.
+_IN_WORDS = re.compile(
+    rf"(?<!h[àằ]ng )tháng ({'|'.join(reversed(_NUMBERS))})\b(?!(?<=năm):? (\d|học|nay))"
+)
 
 
 def may_name_other_period(line: str, name: Place, vocabulary: Vocabulary) -> bool:
@@ -47,7 +55,7 @@ def may_name_other_period(line: str, name: Place, vocabulary: Vocabulary) -> boo
         place = place_of_title(words, vocabulary)
         is_range = re.search(r"\b\d\d? ?[–-] ?\d\d?\b", words)
         return place is not None and place.period not in (None, name.period) and not is_range
-    months = _months_spanned(words)
+    months = _months_spanned(words, name.months, vocabulary)
     return bool(months) and months.isdisjoint(name.months.numbers)
 
 
@@ -61,26 +69,36 @@ def _words_on_own_time(line: str) -> str:
         return ""
     in_numbers = _IN_WORDS.sub(lambda match: f"tháng {_NUMBERS[match[1]]}", line.lower())
     words = _SOMETHING_ELSE.sub("", fold_for_search(without_scale(in_numbers)))
-    words = words.replace("tu dau nam", "tu thang 1")  # since the start of the year
+    words = _ANNIVERSARY.sub("", words)
     beginning = _BEGINNING.search(words)
     if beginning is None:
         return ""
-    words = _RANGE_OF_DAYS.sub(r"thang \1, thang \2", words[beginning.start() :])
+    words = _RANGE_OF_DAYS.sub(r"thang \1\2, thang \3\4", words[beginning.start() :])
     return re.sub(_DAY, "", words)  # a single day is that of a signature or a holiday
 
 
-def _months_spanned(words: str) -> set[int]:
-    """Return the months from the first that *words* name to the last. A quarter beside a month adds nothing.
+def _months_spanned(words: str, own: Months, vocabulary: Vocabulary) -> set[int]:
+    """Return the months from the first that *words* name to the last, to be compared with a name's *own*.
 
-    >>> _months_spanned("quy i thang 3"), sorted(_months_spanned("tu thang 12 den thang 2"))
-    ({3}, [1, 2, 12])
+    In `quy i thang 3`, only the month counts against a month, and only the quarter against a quarter.
     """
     mentions = list(MENTION.finditer(words))
     named = [months for mention in mentions if (months := months_named(mention[0]))]
-    named = [months for months in named if months.first == months.last] or named
+    if not _opens_in_january(vocabulary):  # then `Quý I` may be counted from the covenant's start
+        named = [months for months in named if len(months.numbers) <= len(own.numbers)]
+    named = [months for months in named if len(months.numbers) == len(own.numbers)] or named
     if not named:
         return set()
-    first, last = named[0].first, named[-1].last
+    start, end = named[0], named[-1]
+    steps = (end.last - start.first) % 12
+    if start.year and end.year:  # from November to next November is a whole year
+        steps = max(steps, 12 * (end.year - start.year) + end.last - start.first)
     if RANGE_GOES_ON.match(words, mentions[-1].end()):  # its end is not read, as in `tháng 1 đến 3`
-        last = 12
-    return {(first - 1 + step) % 12 + 1 for step in range((last - first) % 12 + 1)}
+        steps = 12 - start.first
+    return {(start.first - 1 + step) % 12 + 1 for step in range(steps + 1)}
+
+
+def _opens_in_january(vocabulary: Vocabulary) -> bool:
+    names = vocabulary.period_names
+    opening = names.months_of(names.periods[0].id)
+    return opening is None or opening.first == 1
