@@ -17,6 +17,7 @@ from tests.load.tabular.monthly_marks import (
     covenant,
     load,
     marks,
+    months_from,
     refusal,
     workbook,
 )
@@ -328,6 +329,11 @@ def test_a_school_year_counts_apart_from_its_month(tmp_path, periods, right, lin
 @pytest.mark.parametrize("years", ["2025-2026", "2026-2027"])
 def test_august_may_end_one_school_year_or_begin_the_next(tmp_path, years):
     assert marks(workbook(tmp_path, [f"NĂM HỌC {years}", HEADER, MARK], sheet="Tháng 8")) == {"t8": 80}
+
+
+def test_august_that_opens_the_covenant_is_not_of_last_school_year(tmp_path):
+    rows = ["BẢNG ĐIỂM NĂM HỌC 2025-2026", *table({"Điểm tháng 9": 60, "Điểm tháng 10": 80})]
+    assert refusal(workbook(tmp_path, rows), months_from(2026, 8, 10)).code == "E621"
 
 
 def test_last_school_years_summary_is_refused(tmp_path):

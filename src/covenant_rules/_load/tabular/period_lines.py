@@ -243,7 +243,8 @@ def periods_outside_school_year(line: str, vocabulary: Vocabulary) -> list[str]:
         months = names.months_of(period.id)
         numbers = months.numbers if months else ()
         years = {int(school_year[1 if number >= opening else 2]) for number in numbers}
-        if _AUGUST in numbers:  # offices count it to either school year
+        # Offices count August to either school year, unless their covenant begins with it.
+        if _AUGUST in numbers and period != names.periods[0]:
             years |= {int(school_year[1]), int(school_year[2])}
         if years and all(names.is_of_other_year(period.id, year) for year in years):
             outside.append(period.id)
