@@ -429,6 +429,11 @@ def test_a_month_without_its_tone_is_read_where_nothing_else_gives_a_period(tmp_
     assert marks(path) == {f"t{month}": 80}
 
 
+@pytest.mark.parametrize("names", [{"name": "diem-thang-3"}, {"name": "diem_thang_3"}, {"sheet": "Diem thang 3"}])
+def test_a_month_without_its_tone_may_be_a_scale_where_a_name_mentions_another(tmp_path, names):
+    assert refusal(workbook(tmp_path, table({"Diem thang 10": 8}), **names)).code == "E631"
+
+
 def test_the_table_may_show_that_it_is_a_month(tmp_path):
     assert marks(workbook(tmp_path, table({"Diem thang 10": 8}), sheet="Tháng 10")) == {"t10": 8}
     assert marks(workbook(tmp_path, table({"Diem thang 4": 3, "Diem thang 5": 4}))) == {"t4": 3, "t5": 4}

@@ -7,6 +7,7 @@ from __future__ import annotations
 
 import re
 from collections.abc import Iterable, Iterator, Mapping, Sequence
+from pathlib import PurePath
 
 from covenant_rules._common.diagnostics import Diagnostic, Span, diagnostic
 from covenant_rules._engine.scoring.period_names import YEAR
@@ -14,6 +15,7 @@ from covenant_rules._load.tabular.caption_periods import NO_DOUBTS, Doubts
 from covenant_rules._load.tabular.cells import MEASURE
 from covenant_rules._load.tabular.grid import cell_text
 from covenant_rules._load.tabular.labels import PERIOD
+from covenant_rules._load.tabular.period_lines import place_of_title
 from covenant_rules._load.tabular.unclear_names import (
     keys_of_columns,
     name_of_column,
@@ -85,11 +87,22 @@ def _unclear_months(
                 keys[name] = key
                 places.setdefault(name, (row, column))
     titles = {period.id: period.title for period in vocabulary.covenant.periods}
-    for name in unclear_names(
-        keys, table.caption.period, vocabulary, has_period_column=PERIOD in layout.roles
-    ):
+    own_period = table.caption.period
+    mentioned = _periods_in_names(table, vocabulary) - {
+        key.partition("@")[2] for key in keys.values()
+    }
+    has_other_period = bool(own_period or mentioned) or PERIOD in layout.roles
+    for name in unclear_names(keys, own_period, vocabulary, has_other_period=has_other_period):
         period = titles[keys[name].partition("@")[2]]
         yield diagnostic(UNCLEAR_MONTH, table.grid.span(*places[name]), name=name, period=period)
+
+
+def _periods_in_names(table: Table, vocabulary: Vocabulary) -> set[str]:
+    """Return the periods that the names of a table's file and worksheet mention, as `diem-thang-3.xlsx` does."""
+    grid = table.grid
+    names = (PurePath(grid.file).stem, grid.sheet.name if grid.sheet else "")
+    places = (place_of_title(re.sub(r"[-_]", " ", name), vocabulary) for name in names)
+    return {place.period for place in places if place and place.period}
 
 
 def caption_refusals(

@@ -19,7 +19,7 @@ _MONTH_WITHOUT_TONE = re.compile(r"\bthang \d", re.IGNORECASE)
 
 
 def unclear_names(
-    keys: Mapping[str, str], own_period: str, vocabulary: Vocabulary, *, has_period_column: bool
+    keys: Mapping[str, str], own_period: str, vocabulary: Vocabulary, *, has_other_period: bool
 ) -> list[str]:
     """Return those names of a table's figures that may not mean the period which was read in them.
 
@@ -27,7 +27,7 @@ def unclear_names(
     """
     periods = {name: key.partition("@")[2] for name, key in keys.items()}
     unclear = {
-        *_possible_scales(keys, vocabulary, has_other_period=bool(own_period) or has_period_column),
+        *_possible_scales(keys, vocabulary, has_other_period=has_other_period),
         *_possibly_of_last_year(periods, own_period, vocabulary),
     }
     return [
