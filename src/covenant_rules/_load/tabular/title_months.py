@@ -70,6 +70,7 @@ def _words_on_own_time(line: str) -> str:
     in_numbers = _IN_WORDS.sub(lambda match: f"tháng {_NUMBERS[match[1]]}", line.lower())
     words = _SOMETHING_ELSE.sub("", fold_for_search(without_scale(in_numbers)))
     words = _ANNIVERSARY.sub("", words)
+    words = words.replace("tu dau nam den", "tu thang 1 den")  # from the start of the year to
     beginning = _BEGINNING.search(words)
     if beginning is None:
         return ""
