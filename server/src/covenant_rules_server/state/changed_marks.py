@@ -71,7 +71,9 @@ def _notices_of_round(snapshot: Snapshot, new: Rules, renames: Renames, cleared:
 
 
 def _given_marks(snapshot: Snapshot, jurors: Mapping[str, str]) -> Iterator[Mark]:
-    for unit in snapshot.rules.titles if jurors else ():
+    if not jurors:
+        return
+    for unit in snapshot.rules.titles:
         for key, answer in snapshot.answers(unit).own.items():
             if answer.value and split_period(key)[0] in jurors:
                 yield unit, key

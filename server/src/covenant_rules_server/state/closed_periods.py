@@ -133,8 +133,10 @@ def _results_of(rules: Rules, periods: tuple[str, ...], scored: cr.Standings) ->
 def _published_results(round_: Round) -> dict[str, str]:
     """Return the total and the class that the publication of a round gives each unit, if it gives a total."""
     publication = publication_in_force(round_)
+    if publication is None:
+        return {}
     by_unit = {}
-    for row in results.summary_of(publication) if publication else ():
+    for row in results.summary_of(publication):
         if row["total"]:
             titles = [spoken(row["class_title"])] if row["class_title"] else []
             by_unit[row["unit"]] = " · ".join([points(row["total"]), *titles])

@@ -29,7 +29,9 @@ def points_on_another_scale(
     entries = defaultdict(list)
     for old_unit in snapshot.rules.titles:
         unit = renames.unit(old_unit)
-        for old_key in snapshot.answers(old_unit).at(FINAL) if unit in new.titles else ():
+        if unit not in new.titles:  # the edition removes it
+            continue
+        for old_key in snapshot.answers(old_unit).at(FINAL):
             key = renames.key(old_key)
             before, after = old_scales.get(Key.parse(old_key).stem), new_scales.get(Key.parse(key).stem)
             if before and after and before != after and (value := kept[unit].shown(FINAL, key).value):

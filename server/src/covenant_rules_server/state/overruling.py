@@ -178,7 +178,8 @@ def grounds_of(
         card = _card_among_others(rules, with_facts, answers_of, unit, key)
     else:
         card = _card_alone(rules, tuple(map(answers_of, rules.scored_together(unit))), key)
-    counting = [one for one in criteria if one.id in card.criteria and card.criteria[one.id].applies]
+    on_card = [criterion for criterion in criteria if criterion.id in card.criteria]
+    counting = [criterion for criterion in on_card if card.criteria[criterion.id].applies]
     if not counting or card.is_on_leave:
         return None
     name = Key.parse(key).name
@@ -212,7 +213,11 @@ def _criteria_under(rules: Rules, unit: str, key: str) -> Sequence[Any]:
     row = Key.parse(key)
     covenant = rules.bloc.covenant
     if row.prefix == Prefix.WAIVER:
-        return [one for one in covenant.criteria if any(line.id == row.name for line in _lines(rules, unit, one))]
+        return [
+            criterion
+            for criterion in covenant.criteria
+            if any(line.id == row.name for line in _lines(rules, unit, criterion))
+        ]
     node = covenant.nodes.get(row.name)
     return getattr(node, "criteria", [node]) if node else []
 

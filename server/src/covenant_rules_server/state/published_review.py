@@ -22,7 +22,9 @@ def published_since(round_: Round, until: datetime | None = None) -> datetime | 
         return None
     acts = Q(round=round_, at__lte=until) if until else Q(round=round_)
     times = list(Publication.objects.filter(acts).values_list("at", flat=True))
-    for table in (Signature, Figure) if times else ():
+    if not times:
+        return None
+    for table in (Signature, Figure):
         if last_act := table.objects.filter(acts).values_list("at", flat=True).last():
             times = [time for time in times if time >= last_act]
     return min(times, default=None)

@@ -141,9 +141,11 @@ def written_value(rules: Rules, written: Mapping[str, Any], targets: list[Target
 
 def set_value(rules: Rules, written: dict[str, Any], targets: Sequence[Target], value: Any) -> None:
     """Change the value of one field in what a unit has *written*; None removes it."""
-    if written_value(rules, written, list(targets)) != value:
-        _take_value(rules, written, list(targets))
-        for target in targets if value is not None else ():
+    if written_value(rules, written, list(targets)) == value:
+        return
+    _take_value(rules, written, list(targets))
+    if value is not None:
+        for target in targets:
             written.setdefault(target.line, {})[target.setting] = value
 
 
