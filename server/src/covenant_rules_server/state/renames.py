@@ -7,7 +7,7 @@ gone or means something else is a *doubt*, and the head's answers become the `Re
 from __future__ import annotations
 
 from collections import defaultdict
-from collections.abc import Container, Iterator, Mapping
+from collections.abc import Callable, Container, Iterable, Iterator, Mapping
 from functools import cached_property
 from typing import Any
 
@@ -74,27 +74,25 @@ class LaterRenames:
 
     def stored_unit(self, unit: str) -> str:
         """Return the id under which the acts of a unit of the earlier edition are stored."""
-        for step in self.steps:
-            unit = step.unit(unit)
-        return unit
+        return _rename_through(self.steps, Renames.unit, unit)
 
     def stored_key(self, key: str) -> str:
         """Return the key under which a figure of the earlier edition is stored."""
-        for step in self.steps:
-            key = step.key(key)
-        return key
+        return _rename_through(self.steps, Renames.key, key)
 
     def earlier_unit(self, unit: str) -> str:
         """Return the id that the unit of a stored act had in the earlier edition."""
-        for undoing in self._undoings:
-            unit = undoing.unit(unit)
-        return unit
+        return _rename_through(self._undoings, Renames.unit, unit)
 
     def earlier_key(self, key: str) -> str:
         """Return the key that a stored figure had in the earlier edition."""
-        for undoing in self._undoings:
-            key = undoing.key(key)
-        return key
+        return _rename_through(self._undoings, Renames.key, key)
+
+
+def _rename_through(steps: Iterable[Renames], rename: Callable[[Renames, str], str], name: str) -> str:
+    for step in steps:
+        name = rename(step, name)
+    return name
 
 
 NO_RENAMES = LaterRenames()
