@@ -9,8 +9,8 @@ from typing import Any
 from django.utils.translation import gettext as _
 
 from covenant_rules_server.models import Year
-from covenant_rules_server.state.effects import Misfit
 from covenant_rules_server.state.keys import RETIRED, split_period
+from covenant_rules_server.state.misfits import Misfit
 from covenant_rules_server.state.published_review import published_since
 from covenant_rules_server.state.renames import Renames
 from covenant_rules_server.state.rules import Rules

@@ -8,8 +8,8 @@ from typing import Any
 
 from django.utils.translation import gettext as _
 
+from covenant_rules_server.state.changed_targets import target_changes
 from covenant_rules_server.state.differences import NOTHING, Difference, compare, describe, titles_of
-from covenant_rules_server.state.effects import target_changes
 from covenant_rules_server.state.facts import TABLES
 from covenant_rules_server.state.renames import Renames
 from covenant_rules_server.state.rule_sentences import sample_rows
