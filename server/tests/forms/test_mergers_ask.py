@@ -23,6 +23,13 @@ def with_targets(period="", units="abc"):
     return year
 
 
+def register_own_indicators(year):
+    for unit, title in (("a", FOREST), ("b", FOREST), ("c", "Làm đường")):
+        clerk = account(f"can-bo-{unit}", (year, "unit", unit)).at(year.rounds.get(kind="targets"))
+        cells = {"title": title, "unit": "ha", "way": "higher", "target": 40, "merge": "sum"}
+        clerk.fill(unit, {f"slot:2.1:{cell}": value for cell, value in cells.items()}, then="hand-in")
+
+
 def refusal(year, successor, typed):
     page = year.head.submit(f"setup/units/{successor}/merger", typed)
     assert page.url.endswith("/merger")
@@ -42,6 +49,30 @@ def test_only_a_target_that_adds_up_is_dropped_and_undoing_brings_it_back():
     year.change(f"units/{A}/merger", {f"former:{B}": None})
     assert year.targets(A) == [95, 1500]
     assert year.total(A) == 100
+
+
+def test_a_target_that_waits_for_approval_is_asked_again_if_it_adds_up():
+    year = with_targets()
+    year.work_in("targets")
+    forest, water = (f"target:{next(iter(year.row(title).lines)).id}:target" for title in (FOREST, WATER))
+    clerk = year.clerk(A)
+    clerk.fill(A, {forest: 1600, water: 96}, then="hand-in")
+    year.clerk(C).fill(C, {forest: 900}, then="hand-in")
+
+    assert year.merge(A, B).count("được ghi cho phần việc trước") == 1
+    assert "Sửa phiếu bị trả lại" in clerk.get().text
+    year.approve()
+    assert (year.targets(A), year.targets(C)) == ([96], [95, 900])
+
+
+def test_a_waiting_target_in_a_slot_is_asked_again_where_both_units_have_the_indicator():
+    head, _clerk, end = year_with_slots()
+    set_rule(head)
+    register_own_indicators(end.year)
+
+    told = head.submit("setup/units/a/merger", {"former:c": "on"}).text
+    assert "được ghi cho phần việc trước" not in told
+    assert "được ghi cho phần việc trước" in head.submit("setup/units/a/merger", {"former:b": "on"}).text
 
 
 def test_a_box_keeps_the_targets():
@@ -97,10 +128,7 @@ def test_with_the_defaults_no_work_is_lost_and_no_target_outlives_its_extent(pyt
 def test_a_target_in_a_slot_is_asked_for_by_its_name_where_both_units_have_the_indicator():
     head, _clerk, end = year_with_slots()
     set_rule(head)
-    for unit, title in (("a", FOREST), ("b", FOREST), ("c", "Làm đường")):
-        clerk = account(f"can-bo-{unit}", (end.year, "unit", unit)).at(end.year.rounds.get(kind="targets"))
-        cells = {"title": title, "unit": "ha", "way": "higher", "target": 40, "merge": "sum"}
-        clerk.fill(unit, {f"slot:2.1:{cell}": value for cell, value in cells.items()}, then="hand-in")
+    register_own_indicators(end.year)
     head.approve("a", "b", "c")
 
     assert f"ở “{FOREST} (ha)” được đặt cho" in head.submit("setup/units/a/merger", {"former:b": "on"}).text
