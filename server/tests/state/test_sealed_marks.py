@@ -61,6 +61,17 @@ def test_a_juror_reads_its_own_mark_and_is_told_why_the_others_are_missing():
     assert "chờ điểm chấm chéo" not in page.text  # both were given
 
 
+def test_a_former_unit_reads_no_mark_that_is_sealed_from_its_successor():
+    people = marked_year().people
+    people["head"].change("setup/units", {"names": "Xã D"})
+    people["head"].change("setup/units/xa-d/merger", {"former:a": "on"}, renames={"keys:mark-a": "~"})
+    people["b"].submit("cross-scores", {"value:c/mark-b": "37,25"})
+
+    for path in ("", "units/a", "units/c"):
+        assert told(people["a"].get(path)) == set(), path
+    assert "37,25" in told(people["head"].get("units/c"))
+
+
 def test_an_opinion_on_a_sealed_mark_is_not_answered_with_its_value():
     juror = marked_year().people["c"]
 
