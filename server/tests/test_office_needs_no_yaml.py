@@ -85,14 +85,25 @@ def test_the_links_of_the_warning_leave_a_leaver_without_rank_and_class():
     assert office.today()["binh"] == (95, "A")
 
 
-def test_a_leaver_who_is_entered_before_leaving_keeps_the_published_quarter():
+@pytest.mark.parametrize("last", ["2025-06-15", ""])
+def test_a_reason_for_no_rank_leaves_the_published_quarter_alone(last):
     office = Office(["an", "binh"], rhythm="q", classes=CLASSES)
     first = office.close("q1", {"an": 80, "binh": 95})
 
-    office.at("q2").change("setup/units/binh", {"last": "2025-06-15", "because": "chuyển công tác", "unclassed": "on"})
+    office.at("q2").change("setup/units/binh", {"last": last, "because": "chuyển công tác", "unclassed": "on"})
 
     assert results.positions(office.snapshot("q1"))["binh"].rank == 1
     assert "Có thay đổi" not in office.head.get(first.url).text
+
+
+def test_a_rank_in_a_published_quarter_comes_back_only_as_a_correction():
+    office = Office(["an", "binh"], rhythm="q")
+    office.head.change("setup/units/binh", {"because": "chủ trì"})
+    office.close("q1", {"an": 80, "binh": 95})
+
+    assert "hãy chọn kỳ đầu tiên" in office.head.submit("setup/units/binh", {"because": ""}).text
+    office.head.change("setup/units/binh", {"because": "", "counts_from": "q1"})
+    assert results.positions(office.snapshot("q1"))["binh"].rank == 1
 
 
 def test_nobody_waits_for_the_form_of_somebody_on_leave():
