@@ -136,6 +136,20 @@ def test_each_unit_opens_its_own_review_after_ids_were_exchanged():
     assert [newcomer.get(page).status for page in ("", "papers", "cross-scores", f"units/{A}")] == [200, 200, 200, 403]
 
 
+def test_sending_back_the_form_of_a_removed_unit_leads_to_the_review():
+    year = published_june()
+    assert "Xã C: không còn trong danh sách" in year.change(f"units/{C}", {"remove": "on"})
+
+    page = year.send_back(C)
+    assert (page.status, page.url) == (200, year.head.base)
+
+
+def test_sending_back_leads_to_the_same_unit_after_ids_were_exchanged():
+    year = published_june()
+    exchange_ids(year)
+    assert year.send_back(A).main.findtext(".//h1") == "Xã A"
+
+
 def test_a_replaced_publication_is_in_force_again_only_from_its_own_page(pytestconfig):
     year = Communes({WORK: 100}, "a")
     pages = []
