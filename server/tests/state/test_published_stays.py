@@ -2,13 +2,17 @@
 
 import json
 import re
+from unittest.mock import ANY
 
 import pytest
 
-from covenant_rules_server.models import Publication, Signature
+from covenant_rules_server.models import Publication, Sheet, Signature
+from covenant_rules_server.services.editions import apply_effects
 from covenant_rules_server.state.agenda import next_todo
+from covenant_rules_server.state.effects import put_off
 from covenant_rules_server.state.permissions import Access
 from covenant_rules_server.state.publications import publication_in_force
+from covenant_rules_server.state.renames import Renames
 from covenant_rules_server.state.snapshots import Snapshot
 
 from ..commune_year import ASSIGNED, FOREST, LATE, WORK, Communes, seeds, table
@@ -98,6 +102,24 @@ def test_a_review_opens_with_its_own_edition_until_the_head_corrects_it():
         year.fill(unit, {year.key(WORK): 18})
     year.publish()
     assert year.total(A) == 60
+
+
+def test_a_review_stays_although_an_earlier_release_let_an_edition_reach_it():
+    year = published_june()
+    papers, rows, _signatures, figures = as_shown(year)
+    review = year.now()
+    year.edit(WORK, points=20)
+    sheet = Sheet.objects.last()
+    changes = put_off(review, Snapshot.latest(year.round).rules, Renames())
+    apply_effects(changes, sheet, {"at": sheet.at, "by": sheet.by, "person": sheet.person})
+    assert Signature.objects.last().kind == "send_back"
+
+    assert next_todo(Access(year.year, frozenset({"head", "appraiser"})), year.year).round != year.round
+    assert all(year.progress(unit).is_settled for unit in year.units)
+    assert as_shown(year) == (papers, rows, ANY, figures)
+
+    year.send_back(A)
+    assert [year.progress(unit).status for unit in year.units] == ["draft"] * 3
 
 
 def test_a_proposal_names_the_totals_that_would_move():

@@ -12,6 +12,7 @@ from covenant_rules_server.state.gaps import is_undetermined, missing_periods
 from covenant_rules_server.state.permissions import Access
 from covenant_rules_server.state.progress import participants, progress_of_all
 from covenant_rules_server.state.publications import age_of, has_current_publication, publication_in_force
+from covenant_rules_server.state.published_review import published_since
 from covenant_rules_server.state.snapshots import Snapshot
 from covenant_rules_server.state.targets import asks_for_targets, lacks_targets
 
@@ -87,7 +88,7 @@ def _is_closed(round_: Round) -> bool:
         return False
     last_signature = Signature.objects.filter(round=round_).last()
     if last_signature and last_signature.at > publication.at:
-        return False
+        return published_since(round_) is not None  # an edition's own revocations reopen no review
     return not (round_.period and age_of(publication))  # the year-end waits for an outdated month
 
 
