@@ -270,6 +270,22 @@ def test_a_bloc_records_a_violation_for_its_province():
     assert "Chọn các khối của năm nay" in head.at(Year.objects.latest("pk").final_round()).get().text
 
 
+def test_a_bloc_without_classes_or_awards_records_a_violation_too():
+    year = Communes({WORK: 100}, "ab")
+    year.head.submit("facts", {"violations-unit": "xa-a", "violations-kind": "kỷ luật"}, having="violations-unit")
+    year.change("units/xa-b", {"name": "Xã Bình"})
+    year.fill("xa-a", {"1": 95})
+    year.fill("xa-b", {"1": 80})
+    year.publish()
+    assert [year.head.get(path).status for path in ("facts", "votes", "papers", "setup", "export")] == [200] * 5
+    year.head.post("next-year")
+    assert Snapshot.of(year.year.successors.get().final_round()).rules.bloc.awards is None
+
+    year.head.open_year("Toàn tỉnh", "toan-tinh", edition="2025")
+    year.head.change("setup/links/blocs", {"bloc:cum-xa": "on"})
+    assert lines(year.head.get("facts"), "carried")[0].startswith("Xã A: kỷ luật")
+
+
 def test_next_year_keeps_the_settings():
     year = Communes({WORK: 100}, "a")
     settings = {"peers": "nothing", "own_form_first": False, "locks": False, "audience": "summary"}
