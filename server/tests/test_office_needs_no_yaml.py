@@ -226,6 +226,15 @@ def test_a_proposal_names_new_ranks_and_revokes_nothing_for_them():
     assert "Chưa bỏ được “Báo cáo”, vì khi bằng điểm còn xét theo nó" in page.text
 
 
+def test_a_proposal_names_a_class_that_was_open_or_becomes_so():
+    year = with_two_rows()
+    year.approve()
+    told = year.change("classes", {"least-0": "75", "percent-0": "50"})  # both have 79, and there is one place
+    assert "Xã A phải chờ xét lại “B”" in told
+    assert "Xã B sẽ được “A”" in year.change("classes", {"percent-0": ""})
+    assert year.progress("xa-b").is_closed
+
+
 def test_a_proposal_names_entered_points_whose_row_is_worth_more():
     told = with_two_rows().edit("Báo cáo", points="40")
     assert "“Báo cáo” đổi từ 20 thành 40 điểm chuẩn, nhưng điểm đã ghi vẫn giữ nguyên: Xã A: 9; Xã B: 5." in told

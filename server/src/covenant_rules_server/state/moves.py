@@ -45,7 +45,7 @@ class RankChange:
 
 @frozen
 class AwardChange:
-    """A unit or person whose verdict on an award becomes *state*. It revokes no approval."""
+    """A unit or person whose verdict on an award, or on the year's class, becomes *state*. It revokes no approval."""
 
     award: cr.Text
     who: cr.Text
@@ -115,6 +115,19 @@ def award_changes(old: cr.Standings, new: cr.Standings, renames: Renames) -> Ite
     for award in after.awards:
         if (award.name, award.unit) not in old_awards:
             yield AwardChange(after.policy.title(award.name), _name(after, award.unit), "given")
+
+
+def open_class_changes(old: cr.Standings, new: cr.Standings, renames: Renames) -> Iterator[AwardChange]:
+    """Yield those whose class was open and gets decided, and the reverse. Any other change of class is a `Move`."""
+    old_classes = _settled_classes(old)
+    new_classes = _settled_classes(new)
+    new_units = {result.unit for result in new}
+    for result in old:
+        unit = renames.unit(result.unit)
+        if result.unit not in old_classes and (decided := new_classes.get(unit)):
+            yield AwardChange(_class_title(new.bloc, decided), new[unit].title, "given")
+        elif unit in new_units and unit not in new_classes and (reopened := old_classes.get(result.unit)):
+            yield AwardChange(_class_title(old.bloc, reopened), new[unit].title, "open")
 
 
 def _name(conclusions: cr.Conclusions, who: str) -> cr.Text:
