@@ -172,6 +172,16 @@ def test_a_unit_is_told_of_each_change_and_objects_once_to_each_value():
     assert "Thẩm định đã sửa" not in clerk.get().text
 
 
+def test_the_appraiser_is_told_how_to_reject_an_objection():
+    year, clerk = with_cut()
+    assert "để bác một ý kiến" not in year.head.get("units/xa-a").text
+    objects(clerk, "xin xem lại")
+    assert "để bác một ý kiến, hãy ghi lý do mới" in year.head.get("units/xa-a").text
+
+    year.head.submit("units/xa-a", {"note:1": "vẫn theo sổ"}, having="seen")
+    assert (year.progress("xa-a").undecided, year.total("xa-a")) == ((), 81)
+
+
 @pytest.mark.parametrize(("days", "asks"), [(0, True), (-1, False), (None, False)])
 def test_an_approval_asks_only_before_the_last_day_for_opinions(days, asks):
     year, _clerk = with_cut()
