@@ -76,7 +76,7 @@ def test_the_links_of_the_warning_leave_a_leaver_without_rank_and_class():
 
     office.at().change("setup/units/binh", {"because": "đã chuyển công tác", "unclassed": "on"})
     assert "Đã thôi tham gia" not in office.approve().text
-    office.at().publish()
+    assert "Tham gia đến ngày 31/03/2025" in office.at().publish().text
     assert office.published() == {"an": (80, "B"), "binh": (95, None)}
     assert "Có thay đổi" not in office.head.get(first.url).text
     assert "Xin rút" not in office.head.get("facts").text
