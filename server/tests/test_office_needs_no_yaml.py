@@ -31,18 +31,26 @@ def test_posts_are_made_held_and_ended_on_the_pages():
     office = Office(["an", "binh"], rhythm="q")
     head = office.head
     head.change("setup/upload", {"covenant": upload("bang.csv", WITH_POSTS)})
+    assert "“Chỉ áp dụng cho vị trí”" in head.get("setup/open-rows").text
     head.change("setup/criteria/2", {"posts": "chuyên viên; Chuyên  viên"})
     assert "chưa có vị trí" in head.change("setup/criteria/3", {"posts": "Lãnh đạo"}).text
     head.change("setup/units/an", {"post": "Chuyên viên"})
     assert "chưa có vị trí" not in head.change("setup/units/binh", {"post": "Lãnh đạo"}).text
     office.fill("q1", {"an": 98})
     office.close("q1", {"binh": 97}, keys=("1", "3"))
-    head.change("setup/units/an", {"post": "Lãnh đạo"})
+    assert "An Chuyên viên → Lãnh đạo" in head.change("setup/units/an", {"post": "Lãnh đạo"}).text
     office.close("q2", {"an": 91, "binh": 90}, keys=("1", "3"))
 
     assert office.snapshot().rules.bloc.covenant.scale == 100
     assert office.published("q1") == {"an": (98, None), "binh": (97, None)}
     assert office.published("q2") == {"an": (91, None), "binh": (90, None)}
+
+
+def test_the_setup_shows_what_a_class_of_the_year_asks_of_the_periods():
+    office = Office(["an"], rhythm="q", classes=CLASSES)
+    page = office.head.change("setup/classes", {"most-0": "0", "below-0": "1"})
+    (rule,) = page.main.xpath(".//li[starts-with(normalize-space(), 'A ≥')]/span[@class='how']/text()")
+    assert rule in office.head.get("setup/classes").text
 
 
 def test_a_mistyped_post_goes_with_its_last_row_unless_somebody_holds_it():

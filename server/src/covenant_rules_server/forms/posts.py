@@ -6,6 +6,7 @@ One from a file usually has an id, such as `lanh-dao`, which no list prints.
 
 from __future__ import annotations
 
+from itertools import groupby
 from typing import Any
 
 from django import forms
@@ -47,3 +48,12 @@ def post_choices(rules: Rules) -> list[tuple[str, str]]:
     """Return the posts to choose from, after an empty choice; nothing if the covenant has none."""
     titles = rules.post_titles()
     return [("", ""), *titles.items()] if titles else []
+
+
+def posts_held(rules: Rules) -> dict[str, list[str]]:
+    """Return the names of the posts that each person holds during the year, in their order."""
+    titles = rules.post_titles()
+    return {
+        person.unit: [titles[post] for post, _periods in groupby(person.posts.values())]
+        for person in rules.bloc.registrations
+    }
