@@ -31,26 +31,18 @@ def test_posts_are_made_held_and_ended_on_the_pages():
     office = Office(["an", "binh"], rhythm="q")
     head = office.head
     head.change("setup/upload", {"covenant": upload("bang.csv", WITH_POSTS)})
-    assert "“Chỉ áp dụng cho vị trí”" in head.get("setup/open-rows").text
     head.change("setup/criteria/2", {"posts": "chuyên viên; Chuyên  viên"})
     assert "chưa có vị trí" in head.change("setup/criteria/3", {"posts": "Lãnh đạo"}).text
     head.change("setup/units/an", {"post": "Chuyên viên"})
     assert "chưa có vị trí" not in head.change("setup/units/binh", {"post": "Lãnh đạo"}).text
     office.fill("q1", {"an": 98})
     office.close("q1", {"binh": 97}, keys=("1", "3"))
-    assert "An Chuyên viên → Lãnh đạo" in head.change("setup/units/an", {"post": "Lãnh đạo"}).text
+    head.change("setup/units/an", {"post": "Lãnh đạo"})
     office.close("q2", {"an": 91, "binh": 90}, keys=("1", "3"))
 
     assert office.snapshot().rules.bloc.covenant.scale == 100
     assert office.published("q1") == {"an": (98, None), "binh": (97, None)}
     assert office.published("q2") == {"an": (91, None), "binh": (90, None)}
-
-
-def test_the_setup_shows_what_a_class_of_the_year_asks_of_the_periods():
-    office = Office(["an"], rhythm="q", classes=CLASSES)
-    page = office.head.change("setup/classes", {"most-0": "0", "below-0": "1"})
-    (rule,) = page.main.xpath(".//li[starts-with(normalize-space(), 'A ≥')]/span[@class='how']/text()")
-    assert rule in office.head.get("setup/classes").text
 
 
 def test_a_mistyped_post_goes_with_its_last_row_unless_somebody_holds_it():
@@ -84,7 +76,7 @@ def test_the_links_of_the_warning_leave_a_leaver_without_rank_and_class():
 
     office.at().change("setup/units/binh", {"because": "đã chuyển công tác", "unclassed": "on"})
     assert "Đã thôi tham gia" not in office.approve().text
-    assert "Tham gia đến ngày 31/03/2025" in office.at().publish().text
+    office.at().publish()
     assert office.published() == {"an": (80, "B"), "binh": (95, None)}
     assert "Có thay đổi" not in office.head.get(first.url).text
     assert "Xin rút" not in office.head.get("facts").text
@@ -93,25 +85,14 @@ def test_the_links_of_the_warning_leave_a_leaver_without_rank_and_class():
     assert office.today()["binh"] == (95, "A")
 
 
-@pytest.mark.parametrize("last", ["2025-06-15", ""])
-def test_a_reason_for_no_rank_leaves_the_published_quarter_alone(last):
+def test_a_leaver_who_is_entered_before_leaving_keeps_the_published_quarter():
     office = Office(["an", "binh"], rhythm="q", classes=CLASSES)
     first = office.close("q1", {"an": 80, "binh": 95})
 
-    office.at("q2").change("setup/units/binh", {"last": last, "because": "chuyển công tác", "unclassed": "on"})
+    office.at("q2").change("setup/units/binh", {"last": "2025-06-15", "because": "chuyển công tác", "unclassed": "on"})
 
     assert results.positions(office.snapshot("q1"))["binh"].rank == 1
     assert "Có thay đổi" not in office.head.get(first.url).text
-
-
-def test_a_rank_in_a_published_quarter_comes_back_only_as_a_correction():
-    office = Office(["an", "binh"], rhythm="q")
-    office.head.change("setup/units/binh", {"because": "chủ trì"})
-    office.close("q1", {"an": 80, "binh": 95})
-
-    assert "hãy chọn kỳ đầu tiên" in office.head.submit("setup/units/binh", {"because": ""}).text
-    office.head.change("setup/units/binh", {"because": "", "counts_from": "q1"})
-    assert results.positions(office.snapshot("q1"))["binh"].rank == 1
 
 
 def test_nobody_waits_for_the_form_of_somebody_on_leave():
@@ -180,16 +161,6 @@ def test_a_unit_is_told_of_each_change_and_objects_once_to_each_value():
     assert "Thẩm định đã sửa" not in clerk.get().text
 
 
-def test_the_appraiser_is_told_how_to_reject_an_objection():
-    year, clerk = with_cut()
-    assert "để bác một ý kiến" not in year.head.get("units/xa-a").text
-    objects(clerk, "xin xem lại")
-    assert "để bác một ý kiến, hãy ghi lý do mới" in year.head.get("units/xa-a").text
-
-    year.head.submit("units/xa-a", {"note:1": "vẫn theo sổ"}, having="seen")
-    assert (year.progress("xa-a").undecided, year.total("xa-a")) == ((), 81)
-
-
 @pytest.mark.parametrize(("days", "asks"), [(0, True), (-1, False), (None, False)])
 def test_an_approval_asks_only_before_the_last_day_for_opinions(days, asks):
     year, _clerk = with_cut()
@@ -244,15 +215,6 @@ def test_a_proposal_names_new_ranks_and_revokes_nothing_for_them():
     assert "Chưa bỏ được “Báo cáo”, vì khi bằng điểm còn xét theo nó" in page.text
 
 
-def test_a_proposal_names_a_class_that_was_open_or_becomes_so():
-    year = with_two_rows()
-    year.approve()
-    told = year.change("classes", {"least-0": "75", "percent-0": "50"})  # both have 79, and there is one place
-    assert "Xã A phải chờ xét lại “B”" in told
-    assert "Xã B sẽ được “A”" in year.change("classes", {"percent-0": ""})
-    assert year.progress("xa-b").is_closed
-
-
 def test_a_proposal_names_entered_points_whose_row_is_worth_more():
     told = with_two_rows().edit("Báo cáo", points="40")
     assert "“Báo cáo” đổi từ 20 thành 40 điểm chuẩn, nhưng điểm đã ghi vẫn giữ nguyên: Xã A: 9; Xã B: 5." in told
@@ -295,22 +257,6 @@ def test_a_bloc_records_a_violation_for_its_province():
     assert "0 trên 2" not in page.text
     head.post("next-year")
     assert "Chọn các khối của năm nay" in head.at(Year.objects.latest("pk").final_round()).get().text
-
-
-def test_a_bloc_without_classes_or_awards_records_a_violation_too():
-    year = Communes({WORK: 100}, "ab")
-    year.head.submit("facts", {"violations-unit": "xa-a", "violations-kind": "kỷ luật"}, having="violations-unit")
-    year.change("units/xa-b", {"name": "Xã Bình"})
-    year.fill("xa-a", {"1": 95})
-    year.fill("xa-b", {"1": 80})
-    year.publish()
-    assert [year.head.get(path).status for path in ("facts", "votes", "papers", "setup", "export")] == [200] * 5
-    year.head.post("next-year")
-    assert Snapshot.of(year.year.successors.get().final_round()).rules.bloc.awards is None
-
-    year.head.open_year("Toàn tỉnh", "toan-tinh", edition="2025")
-    year.head.change("setup/links/blocs", {"bloc:cum-xa": "on"})
-    assert lines(year.head.get("facts"), "carried")[0].startswith("Xã A: kỷ luật")
 
 
 def test_next_year_keeps_the_settings():

@@ -1,0 +1,98 @@
+"""What the set-up and the results say of posts, ranks, leave and objections is so, and leads on."""
+
+import pytest
+
+from covenant_rules_server.state import results
+from covenant_rules_server.state.snapshots import Snapshot
+
+from .commune_year import WORK, Communes
+from .monthly import Office
+from .people import account, upload
+from .test_office_needs_no_yaml import CLASSES, WITH_POSTS, lines, objects, with_cut, with_two_rows
+
+pytestmark = [pytest.mark.slow, pytest.mark.usefixtures("any_database", "database")]
+
+
+def test_the_setup_shows_what_a_class_of_the_year_asks_of_the_periods():
+    office = Office(["an"], rhythm="q", classes=CLASSES)
+    page = office.head.change("setup/classes", {"most-0": "0", "below-0": "1"})
+    (rule,) = page.main.xpath(".//li[starts-with(normalize-space(), 'A ≥')]/span[@class='how']/text()")
+    assert rule in office.head.get("setup/classes").text
+
+
+def test_a_reason_for_no_rank_leaves_the_published_quarter_alone():
+    office = Office(["an", "binh"], rhythm="q", classes=CLASSES)
+    first = office.close("q1", {"an": 80, "binh": 95})
+
+    office.at("q2").change("setup/units/binh", {"because": "chuyển công tác", "unclassed": "on"})
+
+    assert results.positions(office.snapshot("q1"))["binh"].rank == 1
+    assert "Có thay đổi" not in office.head.get(first.url).text
+
+
+def test_a_rank_in_a_published_quarter_comes_back_only_as_a_correction():
+    office = Office(["an", "binh"], rhythm="q")
+    office.head.change("setup/units/binh", {"because": "chủ trì"})
+    office.close("q1", {"an": 80, "binh": 95})
+
+    assert "hãy chọn kỳ đầu tiên" in office.head.submit("setup/units/binh", {"because": ""}).text
+    office.head.change("setup/units/binh", {"because": "", "counts_from": "q1"})
+    assert results.positions(office.snapshot("q1"))["binh"].rank == 1
+
+
+def test_the_appraiser_is_told_how_to_reject_an_objection():
+    year, clerk = with_cut()
+    assert "để bác một ý kiến" not in year.head.get("units/xa-a").text
+    objects(clerk, "xin xem lại")
+    assert "để bác một ý kiến, hãy ghi lý do mới" in year.head.get("units/xa-a").text
+
+    year.head.submit("units/xa-a", {"note:1": "vẫn theo sổ"}, having="seen")
+    assert (year.progress("xa-a").undecided, year.total("xa-a")) == ((), 81)
+
+
+def test_a_proposal_names_a_class_that_was_open_or_becomes_so():
+    year = with_two_rows()
+    year.approve()
+    told = year.change("classes", {"least-0": "75", "percent-0": "50"})  # both have 79, and there is one place
+    assert "Xã A phải chờ xét lại “B”" in told
+    assert "Xã B sẽ được “A”" in year.change("classes", {"percent-0": ""})
+    assert year.progress("xa-b").is_closed
+
+
+def test_a_bloc_without_classes_or_awards_records_a_violation_too():
+    year = Communes({WORK: 100}, "ab")
+    year.head.submit("facts", {"violations-unit": "xa-a", "violations-kind": "kỷ luật"}, having="violations-unit")
+    year.change("units/xa-b", {"name": "Xã Bình"})
+    year.fill("xa-a", {"1": 95})
+    year.fill("xa-b", {"1": 80})
+    year.publish()
+    assert [year.head.get(path).status for path in ("facts", "votes", "papers", "setup", "export")] == [200] * 5
+    year.head.post("next-year")
+    assert Snapshot.of(year.year.successors.get().final_round()).rules.bloc.awards is None
+
+    year.head.open_year("Toàn tỉnh", "toan-tinh", edition="2025")
+    year.head.change("setup/links/blocs", {"bloc:cum-xa": "on"})
+    assert lines(year.head.get("facts"), "carried")[0].startswith("Xã A: kỷ luật")
+
+
+def with_posts():
+    office = Office(["an"], rhythm="q")
+    office.head.change("setup/upload", {"covenant": upload("bang.csv", WITH_POSTS)})
+    return office
+
+
+def test_the_setup_names_the_field_for_posts_and_shows_who_holds_which():
+    head = with_posts().head
+    assert "“Chỉ áp dụng cho vị trí”" in head.get("setup/open-rows").text
+    head.change("setup/criteria/2", {"posts": "Chuyên viên"})
+    head.change("setup/criteria/3", {"posts": "Lãnh đạo"})
+    head.change("setup/units/an", {"post": "Chuyên viên"})
+    assert "An Chuyên viên → Lãnh đạo" in head.change("setup/units/an", {"post": "Lãnh đạo", "counts_from": "q2"}).text
+
+
+def test_the_results_give_the_last_day_of_an_unranked_leaver():
+    year = Communes({WORK: 100}, "ab")
+    year.fill("xa-a", {"1": 80})
+    year.fill("xa-b", {"1": 95})
+    year.change("units/xa-b", {"last": "2025-03-31", "because": "giải thể"})
+    assert "Tham gia đến ngày 31/03/2025" in year.head.get(year.publish()).text
