@@ -226,6 +226,14 @@ def test_a_mismatch_comes_first_and_stays_in_check(tmp_path, capsys, drawing, pe
     assert code in {problem.code for problem in cr.check(tmp_path / "out")}
 
 
+def test_rows_that_count_on_in_their_own_section_stay_siblings():
+    first = "I|Ý thức|30 / 1|Đạo đức|10 / 2|Kỷ luật|10 / 3|Thái độ|10"
+    second = "II|Nhiệm vụ|70 / 1|Khối lượng|25 / 2|Chất lượng|25 / 3|Soạn thảo|20 / 4|Điều hành|12 / 5|Đoàn kết|8"
+    result = import_table(as_csv(table(f"{HEAD}{first} / {second}{TOTAL}")))
+    assert sketch(result.definition()["contents"]) == "30(10 10 10) 70(25 25 20 12 8)"
+    assert not result.agrees
+
+
 def test_a_section_gives_no_more_than_it_prints():
     result = import_table(as_csv(table(HEAD + PLAIN.replace("|30", "|35") + TOTAL)))
 

@@ -26,6 +26,8 @@ def running_rows(items: Sequence[Item]) -> Iterator[set[str]]:
         for item in items
         if item.label.style == "1" and not (item.label.word or item.is_method)
     ]
+    if _are_separate_lists(items, numbered):
+        return
     seen = []
     for by_points in (True, False):
         run = _longest_run(numbered, by_points=by_points)
@@ -33,6 +35,27 @@ def running_rows(items: Sequence[Item]) -> Iterator[set[str]]:
         if len(run) >= MIN_RUN and rows not in seen:
             seen.append(rows)
             yield rows
+
+
+def _are_separate_lists(items: Sequence[Item], numbered: Sequence[Item]) -> bool:
+    """Say whether the *numbered* rows are several lists, each of which counts from 1 under a heading of its own.
+
+    In I, 1, 2, 3, II, 1, 2, 3, 4, 5, the 4 and 5 continue the list under II, and not that under I.
+    """
+    plain = set(numbered)
+    rows = [item for item in items if not item.is_method]
+    lists = 0
+    last_number = 0
+    for position, item in enumerate(rows):
+        if item not in plain:
+            continue
+        number = int(item.label.segments[0])
+        if number == 1 and (position == 0 or rows[position - 1] not in plain):
+            lists += 1
+        elif number != last_number + 1:
+            return False
+        last_number = number
+    return lists > 1
 
 
 def _longest_run(numbered: Sequence[Item], *, by_points: bool) -> list[Item]:
