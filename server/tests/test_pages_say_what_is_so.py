@@ -96,3 +96,24 @@ def test_the_results_give_the_last_day_of_an_unranked_leaver():
     year.fill("xa-b", {"1": 95})
     year.change("units/xa-b", {"last": "2025-03-31", "because": "giải thể"})
     assert "Tham gia đến ngày 31/03/2025" in year.head.get(year.publish()).text
+
+
+def test_a_row_goes_with_its_post_and_its_open_question():
+    office = Office(["an"], rhythm="q")
+    table = "TT;Nội dung;Điểm;Ghi chú\n1;Ý thức;30;\n2;Nhiệm vụ;70;\n3;Quản lý;10;Chỉ áp dụng đối với lãnh đạo"
+    office.head.change("setup/upload", {"covenant": upload("bang.csv", table)})
+    assert "Còn 1 dòng chưa rõ" in office.head.change("setup/criteria/3", {"posts": "Lãnh đạo"}).text
+
+    assert "dòng chưa rõ" not in office.head.change("setup/criteria/3", {"way": "removed"}).text
+    assert not office.snapshot().rules.bloc.covenant.posts
+
+
+def test_a_row_of_a_post_can_end_after_a_published_quarter():
+    office = with_posts()
+    for row, post in (("2", "Chuyên viên"), ("3", "Lãnh đạo")):
+        office.head.change(f"setup/criteria/{row}", {"posts": post})
+    office.head.change("setup/units/an", {"post": "Chuyên viên"})
+    office.close("q1", {"an": 98})
+
+    office.head.change("setup/criteria/3", {"way": "removed"})
+    assert office.today("q1") == {"an": (98, None)}
