@@ -117,3 +117,15 @@ def test_a_row_of_a_post_can_end_after_a_published_quarter():
 
     office.head.change("setup/criteria/3", {"way": "removed"})
     assert office.today("q1") == {"an": (98, None)}
+
+
+def test_a_clerk_gets_a_post_where_only_leaders_have_rows_of_their_own():
+    office = Office(["an"], rhythm="q")
+    office.head.change("setup/criteria/1", {"posts": "Lãnh đạo"})
+    office.head.change("setup/units/an", {"post": "Lãnh đạo"})
+    first = office.close("q1", {"an": 98})
+
+    office.head.change("setup/units", {"names": "Bình", "post": "Vị trí khác"})
+    office.at("q2").fill("binh", {"2@q2": "60"}, "theo sổ")
+    assert results.scorecard(office.snapshot("q2"), "binh").total.exact == 60
+    assert "Có thay đổi" not in office.head.get(first.url).text

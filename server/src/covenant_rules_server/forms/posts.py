@@ -17,6 +17,8 @@ from covenant_rules_server.forms.fields import ValueField
 from covenant_rules_server.state.rules import Rules, as_list
 from covenant_rules_server.state.tables import exact_totals, update_totals
 
+OTHER_POST = "Vị trí khác"  # the key of the post that has only the rows of everybody
+
 
 def posts_field(rules: Rules, node: str) -> forms.Field:
     """Return the field with the posts to which alone a criterion or content applies."""
@@ -45,9 +47,24 @@ def set_posts(covenant: dict[str, Any], node: str, typed: str, rules: Rules) -> 
 
 
 def post_choices(rules: Rules) -> list[tuple[str, str]]:
-    """Return the posts to choose from, after an empty choice; nothing if the covenant has none."""
+    """Return the posts to choose from, after an empty choice; nothing if the covenant has none.
+
+    Where only leaders have rows of their own, the others need a post too. So one without any row is always offered.
+    """
     titles = rules.post_titles()
-    return [("", ""), *titles.items()] if titles else []
+    if not titles:
+        return []
+    if all(rules.bloc.covenant.posts.values()):
+        titles.setdefault(OTHER_POST, str(_("Vị trí khác, không có dòng riêng")))
+    return [("", ""), *titles.items()]
+
+
+def covenant_with_post(rules: Rules, post: str | None) -> dict[str, Any]:
+    """Return the covenant in which a *post* that was chosen from the list exists."""
+    covenant = rules.definition("covenant")
+    if post:
+        covenant["posts"].setdefault(post, [])
+    return covenant
 
 
 def posts_held(rules: Rules) -> dict[str, list[str]]:
