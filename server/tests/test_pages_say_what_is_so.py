@@ -129,3 +129,14 @@ def test_a_clerk_gets_a_post_where_only_leaders_have_rows_of_their_own():
     office.at("q2").fill("binh", {"2@q2": "60"}, "theo sổ")
     assert results.scorecard(office.snapshot("q2"), "binh").total.exact == 60
     assert "Có thay đổi" not in office.head.get(first.url).text
+
+
+def test_the_setup_adds_up_the_rows_of_each_post():
+    office = Office(["an"], rhythm="q")
+    first = "I;Ý thức;30\n1;Đạo đức;10\n2;Kỷ luật;10\n3;Thái độ;10"
+    second = "II;Nhiệm vụ;70\n1;Khối lượng;25\n2;Chất lượng;25\n3;Soạn thảo;20\n4;Điều hành;12\n5;Đoàn kết;8"
+    table = f"TT;Nội dung;Điểm\n{first}\n{second}\n;Tổng cộng;100"
+    office.head.change("setup/upload", {"covenant": upload("bang.csv", table)})
+    office.head.change("setup/criteria/II.3", {"posts": "Chuyên viên"})
+    assert "Chuyên viên 108; Lãnh đạo 100." in office.head.change("setup/criteria/II.4", {"posts": "Lãnh đạo"}).text
+    assert "Chuyên viên 100; Lãnh đạo 100." in office.head.change("setup/criteria/II.5", {"posts": "Lãnh đạo"}).text
