@@ -1,5 +1,6 @@
 """What the set-up and the results say of posts, ranks, leave and objections is so, and leads on."""
 
+import covenant_rules as cr
 import pytest
 
 from covenant_rules_server.state import results
@@ -140,3 +141,15 @@ def test_the_setup_adds_up_the_rows_of_each_post():
     office.head.change("setup/criteria/II.3", {"posts": "Chuyên viên"})
     assert "Chuyên viên 108; Lãnh đạo 100." in office.head.change("setup/criteria/II.4", {"posts": "Lãnh đạo"}).text
     assert "Chuyên viên 100; Lãnh đạo 100." in office.head.change("setup/criteria/II.5", {"posts": "Lãnh đạo"}).text
+
+
+def test_leave_that_the_appraiser_entered_holds_for_the_self_score():
+    office = Office(["an"], rhythm="q")
+    person = account("an", (office.year, "unit", "an"))
+    office.at("q4").fill("an", {"not_applicable:@q4": "có"}, "ốm")
+    for quarter in ("q1", "q2", "q3"):
+        person.at(office.round(quarter)).fill("an", {f"1@{quarter}": "30", f"2@{quarter}": "50"})
+
+    assert results.scorecard(office.snapshot(), "an", "self").total.exact == 80
+    office.close("")
+    assert cr.score(cr.verify(office.record()).standings.bloc, stage="self")["an"].total == 80
