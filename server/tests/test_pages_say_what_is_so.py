@@ -4,6 +4,7 @@ import covenant_rules as cr
 import pytest
 
 from covenant_rules_server.state import results
+from covenant_rules_server.state.progress import progress_of_all
 from covenant_rules_server.state.snapshots import Snapshot
 
 from .commune_year import WORK, Communes
@@ -153,3 +154,10 @@ def test_leave_that_the_appraiser_entered_holds_for_the_self_score():
     assert results.scorecard(office.snapshot(), "an", "self").total.exact == 80
     office.close("")
     assert cr.score(cr.verify(office.record()).standings.bloc, stage="self")["an"].total == 80
+
+
+def test_approving_all_that_are_appraised_includes_granted_leave():
+    office = Office(["an", "binh"], rhythm="q")
+    office.at("q1").fill("an", {"not_applicable:@q1": "có"}, "ốm")
+    office.head.submit("", {"appraised": "", "unit": None}, having="approve")
+    assert [form.status for form in progress_of_all(office.snapshot("q1")).values()] == ["approved", "draft"]
