@@ -161,3 +161,9 @@ def test_approving_all_that_are_appraised_includes_granted_leave():
     office.at("q1").fill("an", {"not_applicable:@q1": "có"}, "ốm")
     office.head.submit("", {"appraised": "", "unit": None}, having="approve")
     assert [form.status for form in progress_of_all(office.snapshot("q1")).values()] == ["approved", "draft"]
+
+
+def test_a_year_of_persons_offers_no_view_of_a_colleagues_form():
+    head = Office(["an"], rhythm="q").head
+    assert "Xem số liệu đã nộp" not in head.get("setup/settings").text
+    assert "Đã lưu" in head.submit("setup/settings", {"locks": None}).text

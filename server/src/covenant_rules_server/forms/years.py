@@ -58,6 +58,8 @@ class YearForm(ChangesOnlyForm):
         self.fields["audience"] = forms.ChoiceField(
             label=self.fields["audience"].label, choices=[(audience.value, audience.label) for audience in audiences]
         )
+        if year.rates_persons:  # nobody sees a colleague's form, whatever these say
+            del self.fields["peers"], self.fields["own_form_first"]
         for kind in missing_rounds:
             self.fields[f"add-{kind}"] = forms.BooleanField(label=_("Thêm đợt: {}").format(kind.label), required=False)
         for name, label in OFFICE.items():  # `signer.name` is stored as `office["signer"]["name"]`
