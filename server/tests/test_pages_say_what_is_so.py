@@ -110,15 +110,15 @@ def test_a_row_goes_with_its_post_and_its_open_question():
     assert not office.snapshot().rules.bloc.covenant.posts
 
 
-def test_a_row_of_a_post_can_end_after_a_published_quarter():
+def test_a_post_keeps_a_removed_row_in_the_published_quarter():
     office = with_posts()
     for row, post in (("2", "Chuyên viên"), ("3", "Lãnh đạo")):
         office.head.change(f"setup/criteria/{row}", {"posts": post})
     office.head.change("setup/units/an", {"post": "Chuyên viên"})
     office.close("q1", {"an": 98})
 
-    office.head.change("setup/criteria/3", {"way": "removed"})
-    assert office.today("q1") == {"an": (98, None)}
+    page = office.head.submit("setup/criteria/3", {"way": "removed"})
+    assert "Bảng điểm có 100 điểm chuẩn ở Quý I nhưng 30 ở Quý II" in page.text
 
 
 def test_a_clerk_gets_a_post_where_only_leaders_have_rows_of_their_own():
