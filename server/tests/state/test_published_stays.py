@@ -112,7 +112,7 @@ def test_a_review_stays_although_an_earlier_release_let_an_edition_reach_it():
     sheet = Sheet.objects.last()
     changes = put_off(review, Snapshot.latest(year.round).rules, Renames())
     apply_effects(changes, sheet, {"at": sheet.at, "by": sheet.by, "person": sheet.person})
-    assert Signature.objects.last().kind == "send_back"
+    assert Signature.objects.filter(sheet=sheet, kind="send_back").update(at=sheet.at) == 3
 
     assert next_todo(Access(year.year, frozenset({"head", "appraiser"})), year.year).round != year.round
     assert all(year.progress(unit).is_settled for unit in year.units)
@@ -135,6 +135,29 @@ def test_a_review_stays_through_a_second_publication_and_a_withdrawal():
     assert Publication.objects.filter(round=year.round, audience="withdrawn").count() == 2
     assert year.head.get(f"units/{A}").status == 200
     assert year.total(A) == 70
+
+
+def withdraw(year):
+    year.head.post(f"/results/{publication_in_force(year.round).pk}", {"audience": "withdrawn"})
+
+
+def test_an_edit_reaches_a_review_that_was_withdrawn_before_it():
+    year = published_june()
+    withdraw(year)
+    assert "70 → 72 · phải thẩm định, phê duyệt lại" in year.edit(LATE, way="declining", each=1)
+    assert not year.progress(A).is_settled
+    year.publish()
+    assert year.total(A) == 72
+
+
+def test_a_review_that_was_withdrawn_after_an_edit_is_not_published_again_unasked():
+    year = published_june()
+    year.edit(LATE, way="declining", each=1)
+    withdraw(year)
+    page = year.head.submit("", having="publish")
+    assert publication_in_force(year.round) is None
+    assert "vẫn theo giao ước cũ" in page.text
+    assert "Xã A: 70 → 72" in page.text
 
 
 def test_nothing_is_written_under_the_earlier_edition_even_without_locks():

@@ -11,7 +11,7 @@ from django.utils.translation import gettext as _
 from covenant_rules_server.models import Year
 from covenant_rules_server.state.keys import RETIRED, split_period
 from covenant_rules_server.state.misfits import Misfit
-from covenant_rules_server.state.published_review import published_since
+from covenant_rules_server.state.publications import keeps_its_edition
 from covenant_rules_server.state.renames import Renames
 from covenant_rules_server.state.rules import Rules
 from covenant_rules_server.state.sealed_marks import Mark, marking_of
@@ -25,7 +25,7 @@ def mark_notices(year: Year, new: Rules, renames: Renames, misfits: Sequence[Mis
         return
     for round_ in year.rounds.filter(part_of=None):
         snapshot = Snapshot.of(round_)
-        if published_since(round_) and snapshot.can_be_scored:  # it keeps its edition, and so its marks
+        if keeps_its_edition(snapshot):  # and so its marks
             continue
         cleared = {(misfit.unit, misfit.key) for misfit in misfits if misfit.round == round_}
         yield from (f"{round_}, {notice}" for notice in _notices_of_round(snapshot, new, renames, cleared))
