@@ -167,3 +167,19 @@ def test_a_year_of_persons_offers_no_view_of_a_colleagues_form():
     head = Office(["an"], rhythm="q").head
     assert "Xem số liệu đã nộp" not in head.get("setup/settings").text
     assert "Đã lưu" in head.submit("setup/settings", {"locks": None}).text
+
+
+@pytest.mark.parametrize(
+    ("renamed", "name", "taker", "field"),
+    [
+        ("units/xa-a", "Xã A", "units", "names"),
+        ("units/xa-a", "Xã A", "units/xa-b", "name"),
+        ("criteria/2", "Báo cáo", "criteria/1", "name"),
+        ("criteria/2", "Báo cáo", "new-criterion", "name"),
+    ],
+)
+def test_a_name_is_used_again_only_once_its_bearer_is_renamed_in_force(renamed, name, taker, field):
+    year = with_two_rows()
+    year.head.submit(f"setup/{renamed}", {"name": "Tên mới"})
+    page = year.head.submit(f"setup/{taker}", {field: name, "points": "5"})
+    assert f"“{name}” mới được đổi thành “Tên mới”" in page.text
