@@ -8,7 +8,7 @@ from covenant_rules_server.state.progress import progress_of_all
 from covenant_rules_server.state.snapshots import Snapshot
 
 from .commune_year import WORK, Communes
-from .monthly import Office
+from .monthly import Office, class_rows
 from .people import account, upload
 from .test_office_needs_no_yaml import CLASSES, WITH_POSTS, lines, objects, with_cut, with_two_rows
 
@@ -175,7 +175,7 @@ def test_a_year_of_persons_offers_no_view_of_a_colleagues_form():
         ("units/xa-a", "Xã A", "units", "names"),
         ("units/xa-a", "Xã A", "units/xa-b", "name"),
         ("criteria/2", "Báo cáo", "criteria/1", "name"),
-        ("criteria/2", "Báo cáo", "new-criterion", "name"),
+        ("criteria/2", "Báo cáo", "criteria", "name"),
     ],
 )
 def test_a_name_is_used_again_only_once_its_bearer_is_renamed_in_force(renamed, name, taker, field):
@@ -183,3 +183,23 @@ def test_a_name_is_used_again_only_once_its_bearer_is_renamed_in_force(renamed, 
     year.head.submit(f"setup/{renamed}", {"name": "Tên mới"})
     page = year.head.submit(f"setup/{taker}", {field: name, "points": "5"})
     assert f"“{name}” mới được đổi thành “Tên mới”" in page.text
+
+
+@pytest.mark.parametrize("period", ["", "q1"])
+def test_a_decision_on_one_tie_settles_no_other_unasked(period):
+    year = Communes({WORK: 100}, period=period)
+    year.change("classes", class_rows("period-" if period else "", percent="34"))
+    for unit, total in zip(year.units, (97, 97, 83), strict=True):
+        year.fill(unit, {year.key(WORK): total})
+    year.decide("xa-a", "A")
+
+    def first_press():
+        year.approve()
+        return year.head.submit("", having="publish")
+
+    year.fill("xa-c", {year.key(WORK): 97})
+    assert "/results/" in first_press().url  # a third has only joined the tie
+    year.fill("xa-b", {year.key(WORK): 82})
+    assert lines(first_press(), "replaced-classes") == [
+        "Quyết định “A” cho Xã A được ghi khi còn tranh với Xã B, nhưng nay là với Xã C."
+    ]
