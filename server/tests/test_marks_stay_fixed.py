@@ -256,3 +256,24 @@ def test_no_mark_changes_after_its_juror_has_read_a_rivals(act_seed):
         year.read(juror)
         year.mark(juror, [unit for unit in UNITS if unit != juror])
     assert year.tried_after_reading
+
+
+def merge(year, successor, *formers):
+    page = year.head.submit(f"setup/units/{successor}/merger", {f"former:{unit}": "on" for unit in formers})
+    page = year.head.submit(page, dict.fromkeys(page.main.xpath(".//select[contains(@name, ':')]/@name"), "~"))
+    assert year.head.submit(page).url.endswith("/setup")
+
+
+def test_undoing_a_merger_brings_the_former_units_marks_back_as_fixed_ones():
+    year = Marked()
+    year.publish()
+    for _time in range(2):
+        merge(year, "xa-c", "xa-a")
+        assert year.bloc.total("xa-b") == 60 + 19
+        proposal = year.head.submit("setup/units/xa-c/merger", {"former:xa-a": None})
+        assert "Xã B: 79 → 83,5" in proposal.text
+        year.head.submit(proposal)
+        assert year.bloc.total("xa-b") == 60 + (28 + 19) / 2
+
+    year.send_back("xa-b")
+    assert year.mark("xa-b", "0") == "28"

@@ -71,7 +71,7 @@ def with_renamed_targets(old: Rules, new: Rules, renames: Renames) -> Rules:
     paired_by_head = {
         key: new_key
         for key, new_key in {**confirmed, **renames.keys}.items()
-        if key not in paired_by_title and new_key in new_meanings
+        if key in old_meanings and key not in paired_by_title and new_key in new_meanings
         if _counted_in(old_meanings[key]) == _counted_in(new_meanings[new_key])
     }
     # A unit that only the head recognised keeps its targets, unless the new edition gives it some.

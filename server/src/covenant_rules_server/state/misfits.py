@@ -17,6 +17,7 @@ from covenant_rules_server.state.meanings import indicators
 from covenant_rules_server.state.questions import reserved_keys
 from covenant_rules_server.state.renames import Renames
 from covenant_rules_server.state.reports import InvalidFiguresError, stored_reading
+from covenant_rules_server.state.restored_marks import with_restored_marks
 from covenant_rules_server.state.rules import Rules
 from covenant_rules_server.state.snapshots import Snapshot
 from covenant_rules_server.state.warnings import of_group
@@ -47,6 +48,7 @@ def carry_answers_over(
     old = snapshot.rules
     answers = {unit: Answers(unit, own={}, decided={}) for unit in new.titles}  # units that the edition adds have none
     answers |= {renames.unit(unit): renames.answers(snapshot.answers(unit)) for unit in old.titles}
+    answers = with_restored_marks(snapshot, answers, renames)
     newly_reserved = reserved_keys(new) - set(map(renames.key, reserved_keys(old)))
     old_registrations = {renames.unit(unit): registration for unit, registration in old.registrations.items()}
     set_aside = {
