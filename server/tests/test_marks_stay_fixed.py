@@ -277,3 +277,14 @@ def test_undoing_a_merger_brings_the_former_units_marks_back_as_fixed_ones():
 
     year.send_back("xa-b")
     assert year.mark("xa-b", "0") == "28"
+
+
+def test_a_juror_with_sealed_marks_sees_that_an_approval_fell_after_an_edition():
+    year = Marked()
+    year.head.approve(*MARKS)
+    year.head.submit("setup/units", {"names": "Xã D"})
+    merge(year, "xa-d", "xa-a")
+    year.head.change("setup/units/xa-d/merger", {"former:xa-a": None})
+
+    assert year.bloc.progress("xa-a").moved
+    assert "Phê duyệt không còn hiệu lực" in year.jurors["xa-a"].get("units/xa-a").text

@@ -58,7 +58,9 @@ def moved_total(snapshot: Snapshot, approval: Signature) -> MovedTotal | None:
     if moved is None or not (snapshot.sealed or snapshot.hides_figures_for(approval.unit)):
         return moved
     # The real totals would give hidden drafts or marks away. So the reader learns only that the total has moved,
-    # and only if the figures that they may see have moved it.
+    # and only if the figures that they may see have moved it, or an edition may have.
+    if approval.sheet_id != snapshot.version.sheet:
+        return MovedTotal()
     visible_total_then = _total_then(_at_approval(snapshot, approval), approval.unit)
     if dump_total(visible_total_then) == dump_total(total_of(snapshot, approval.unit)):
         return None
