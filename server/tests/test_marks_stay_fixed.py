@@ -288,3 +288,16 @@ def test_a_juror_with_sealed_marks_sees_that_an_approval_fell_after_an_edition()
 
     assert year.bloc.progress("xa-a").moved
     assert "Phê duyệt không còn hiệu lực" in year.jurors["xa-a"].get("units/xa-a").text
+
+
+def test_the_reason_for_sending_a_form_back_tells_no_sealed_mark():
+    year = Marked(late="xa-a")
+    year.jurors["xa-b"].submit("cross-scores", {"value:xa-a/cham-2-xa-b": "23,37"})
+    proposal = year.propose_points("20")
+    assert "23,37" in proposal.text
+    year.head.submit(proposal)
+
+    for path in ("", "units/xa-a"):
+        page = year.jurors["xa-a"].get(path)
+        assert "Điểm chấm chéo ở “Phối hợp: Xã B chấm” đã bị xóa" in page.text
+        assert "23,37" not in page.text

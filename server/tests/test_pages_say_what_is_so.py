@@ -203,3 +203,14 @@ def test_a_decision_on_one_tie_settles_no_other_unasked(period):
     assert lines(first_press(), "replaced-classes") == [
         "Quyết định “A” cho Xã A được ghi khi còn tranh với Xã B, nhưng nay là với Xã C."
     ]
+
+
+def test_a_value_that_an_edition_clears_is_no_change_of_the_appraisers():
+    year = Communes({WORK: 75, "Báo cáo": 25}, "a")
+    clerk = year.clerk("xa-a")
+    clerk.hand_in("xa-a", {"value:1": "70", "value:2": "15"})
+    year.fill("xa-a", {"2": 24})
+    year.edit("Báo cáo", points="20")
+
+    assert "Số của thẩm định ở “Báo cáo” đã bị xóa" in clerk.get().text
+    assert "Thẩm định đã sửa" not in clerk.get().text

@@ -14,7 +14,7 @@ from covenant_rules_server.state import results
 from covenant_rules_server.state.answers import FINAL, SELF, Answer, Answers
 from covenant_rules_server.state.keys import Key
 from covenant_rules_server.state.meanings import indicators
-from covenant_rules_server.state.questions import reserved_keys
+from covenant_rules_server.state.questions import key_title, reserved_keys
 from covenant_rules_server.state.renames import Renames
 from covenant_rules_server.state.reports import InvalidFiguresError, stored_reading
 from covenant_rules_server.state.restored_marks import with_restored_marks
@@ -34,6 +34,15 @@ class Misfit:
     key: str
     value: str
     reason: str
+
+    def reason_for_unit(self, rules: Rules) -> str:
+        """Return why the form goes back. The full *reason* may quote the value, which for a mark may be sealed."""
+        row = key_title(rules, self.key)
+        if Key.parse(self.key).stem in rules.bloc.covenant.jurors:
+            return _("Điểm chấm chéo ở “{}” đã bị xóa, và sẽ được ghi lại.").format(row)
+        if self.stage == FINAL:
+            return _("Số của thẩm định ở “{}” đã bị xóa, và thẩm định sẽ ghi lại.").format(row)
+        return f"“{row}”: {self.reason}"
 
 
 def carry_answers_over(
