@@ -125,7 +125,7 @@ def test_stored_points_without_their_decimal_mark_are_named_and_can_be_mended(bl
     Figure.objects.filter(measure="agreed:1.1").update(value="425")
     clear_caches()
 
-    assert "Phiếu của Xã C có số liệu" in head.get().text
+    assert "Điểm của Xã C dựa trên số liệu" in head.get().text
     assert "dấu thập phân" in appraiser.get("units/xa-c").text
     assert head.get("preview").status == 409
     appraiser.fill("xa-c", {"agreed:1.1": "42,5"}, "theo biên bản")
@@ -164,7 +164,7 @@ def test_a_stored_raise_that_lowers_the_total_is_named_and_can_be_withdrawn(data
     Figure.objects.filter(measure="agreed:1.1").update(value="7.1")
     clear_caches()
 
-    assert "Phiếu của Sở A có số liệu" in head.get().text
+    assert "Điểm của Sở A dựa trên số liệu" in head.get().text
     assert "điểm các kỳ khác nhau" in appraiser.get("units/a").text
     appraiser.fill("a", {"agreed:1.1": "không"}, "theo biên bản")
     assert bloc.total("a") == 9

@@ -209,7 +209,7 @@ def test_refused_figures_are_mended_one_by_one_and_no_new_one_is_taken(bloc):
     Figure.objects.filter(measure="rate", unit__in=("xa-a", "xa-b")).update(value="0.9")
     clear_caches()
 
-    assert all(f"Phiếu của {name} có số liệu" in head.get().text for name in ("Xã A", "Xã B"))
+    assert all(f"Điểm của {name} dựa trên số liệu" in head.get().text for name in ("Xã A", "Xã B"))
     assert "Xã B có số liệu" not in clerk.get("units/xa-a").text
     assert head.get("preview").status == 409
     clerk.fill("xa-a", {"trees": "900"}, "sửa")
@@ -265,7 +265,7 @@ def test_a_figure_in_a_narrow_gap_is_saved_and_waits_for_the_head(database, fold
     for text in (page.text, head.get().text):
         assert "89,5 của “Xã A” rơi vào khoảng hở" in text
         assert "Trưởng khối nới mức" in text
-        assert "phiên bản này không nhận" not in text
+        assert "số liệu nay không được nhận" not in text
     head.approve(*UNITS)
     head.publish()
     assert not Publication.objects.exists()

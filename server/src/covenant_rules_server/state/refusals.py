@@ -77,7 +77,7 @@ def withholds_points(snapshot: Snapshot, unit: str) -> bool:
 def form_notices(snapshot: Snapshot, unit: str) -> list[str]:
     """Return what to mend on the form of a unit, or in the covenant for its sake."""
     rules = snapshot.rules
-    notice = _("Phiếu của {} có số liệu mà phiên bản này không nhận. Hãy sửa; nếu phiếu đã khóa thì trả lại trước.")
+    notice = _("Điểm của {} dựa trên số liệu nay không được nhận. Hãy sửa; nếu phiếu đã khóa thì trả lại trước.")
     refusals = refusals_of_form(snapshot, unit)
     gaps = [refusal for refusal in refusals if refusal.code == IN_NARROW_GAP]  # for these, the form stays as it is
     reasons = explain((refusal for refusal in refusals if refusal not in gaps), names=rules.names).splitlines()
