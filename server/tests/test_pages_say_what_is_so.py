@@ -214,3 +214,10 @@ def test_a_value_that_an_edition_clears_is_no_change_of_the_appraisers():
 
     assert "Số của thẩm định ở “Báo cáo” đã bị xóa" in clerk.get().text
     assert "Thẩm định đã sửa" not in clerk.get().text
+
+
+def test_allowing_an_exemption_asks_for_no_new_wording():
+    year = Communes({WORK: 100}, "a")
+    year.edit(WORK, wording="Mỗi báo cáo nộp chậm trừ 1 điểm.")
+    year.edit(WORK, not_applicable="full")
+    assert year.row(WORK).not_applicable == "full"
