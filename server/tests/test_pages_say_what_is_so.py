@@ -221,3 +221,32 @@ def test_allowing_an_exemption_asks_for_no_new_wording():
     year.edit(WORK, wording="Mỗi báo cáo nộp chậm trừ 1 điểm.")
     year.edit(WORK, not_applicable="full")
     assert year.row(WORK).not_applicable == "full"
+
+
+def test_a_second_edit_of_the_table_leaves_the_first_its_period():
+    office = Office(["an"], rhythm="q")
+    head = office.head
+    head.submit("setup/criteria/1", {"way": "declining", "each": "2", "counts_from": "q3"})
+
+    refused = head.submit("setup/criteria/2", {"way": "declining", "each": "4", "counts_from": "q4"})
+
+    assert "Bản sửa bảng điểm đang chờ tính từ Quý III" in refused.text
+    head.change("setup/criteria/1", {"way": "declining", "each": "3"})
+    head.change("setup/criteria/2", {"way": "declining", "each": "4", "counts_from": "q4"})
+    criteria = office.snapshot().rules.bloc.covenant.criteria
+    assert [criterion.valid.first.month for criterion in criteria if criterion.valid.first] == [7, 10]
+
+
+def test_a_waiting_table_keeps_the_period_that_its_page_proposed():
+    office = Office(["an"], rhythm="q")
+    office.close("q1", {"an": 98})
+    office.head.submit("setup/criteria/1", {"way": "declining", "each": "2"})
+    assert "đang chờ tính từ Quý II." in office.head.submit("setup/criteria/1", {"each": "3", "counts_from": "q3"}).text
+
+
+def test_a_correction_says_that_it_would_move_the_waiting_table():
+    office = Office(["an", "binh"], rhythm="q")
+    office.close("q1", {"an": 80, "binh": 95})
+    office.head.submit("setup/criteria/1", {"way": "declining", "each": "2", "counts_from": "q4"})
+    page = office.head.submit("setup/units/binh", {"because": "chủ trì", "first": "2025-04-01", "counts_from": "q1"})
+    assert "mọi dòng đã sửa của bảng điểm cũng tính từ kỳ ấy" in page.text
