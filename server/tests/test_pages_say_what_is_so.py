@@ -244,6 +244,24 @@ def test_a_waiting_table_keeps_the_period_that_its_page_proposed():
     assert "đang chờ tính từ Quý II." in office.head.submit("setup/criteria/1", {"each": "3", "counts_from": "q3"}).text
 
 
+def test_a_row_gets_a_new_post_from_a_later_quarter():
+    post = "Phó phòng"
+    office = with_posts()
+    head = office.head
+    head.change("setup/criteria/2", {"posts": "Chuyên viên"})
+    head.change("setup/criteria/3", {"posts": "Lãnh đạo"})
+    head.change("setup/units/an", {"post": "Chuyên viên"})
+    first = office.close("q1", {"an": 98})
+    assert "hãy ghi cả tên cũ và tên mới" in head.submit("setup/criteria/3", {"posts": post}).text
+
+    head.change("setup/criteria/3", {"posts": f"Lãnh đạo; {post}"})
+    head.change("setup/units/an", {"post": post})
+
+    office.fill("q2", {"an": 91}, keys=("1", "3"))
+    assert [office.today(period)["an"][0] for period in ("q1", "q2")] == [98, 91]
+    assert "Có thay đổi" not in head.get(first.url).text
+
+
 def test_a_correction_says_that_it_would_move_the_waiting_table():
     office = Office(["an", "binh"], rhythm="q")
     office.close("q1", {"an": 80, "binh": 95})
