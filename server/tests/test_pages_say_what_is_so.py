@@ -75,6 +75,7 @@ def test_a_bloc_without_classes_or_awards_records_a_violation_too():
     year.head.open_year("Toàn tỉnh", "toan-tinh", edition="2025")
     year.head.change("setup/links/blocs", {"bloc:cum-xa": "on"})
     assert lines(year.head.get("facts"), "carried")[0].startswith("Xã A: kỷ luật")
+    assert "có cảnh báo" not in year.head.get().text + year.head.get("setup").text
 
 
 def with_posts():

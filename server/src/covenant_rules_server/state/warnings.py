@@ -8,6 +8,7 @@ import covenant_rules as cr
 from attrs import evolve
 from django.utils.timezone import localdate
 
+from covenant_rules_server.advice import WARNING_OF_SOURCE
 from covenant_rules_server.models import Round
 from covenant_rules_server.state import results
 from covenant_rules_server.state.answers import FINAL, Answers
@@ -40,10 +41,13 @@ def of_round(snapshot: Snapshot) -> list[cr.Diagnostic]:
 
 def of_texts(bloc: cr.Bloc) -> list[cr.Diagnostic]:
     """Return the warnings of the texts, without those that call unused what the server has added by itself."""
-    return [warning for warning in bloc.warnings if not _is_about_own_addition(warning)]
+    return [warning for warning in bloc.warnings if not _is_about_own_addition(warning, bloc)]
 
 
-def _is_about_own_addition(warning: cr.Diagnostic) -> bool:
+def _is_about_own_addition(warning: cr.Diagnostic, bloc: cr.Bloc) -> bool:
+    if warning.code == WARNING_OF_SOURCE:  # it stands for all warnings there, of which none may be left
+        source = bloc.links.standings.get(warning.values["source"].vi)
+        return source is not None and not any(each.affects_results for each in of_texts(source.bloc))
     return OWN_ADDITIONS.get(warning.code) in {value.vi for value in warning.values.values()}
 
 
