@@ -1,5 +1,7 @@
 """What the set-up and the results say of posts, ranks, leave and objections is so, and leads on."""
 
+import json
+
 import covenant_rules as cr
 import pytest
 
@@ -8,6 +10,7 @@ from covenant_rules_server.state.progress import progress_of_all
 from covenant_rules_server.state.snapshots import Snapshot
 
 from .commune_year import WORK, Communes
+from .meeting import add_row
 from .monthly import Office, class_rows
 from .people import account, upload
 from .test_office_needs_no_yaml import CLASSES, WITH_POSTS, lines, objects, with_cut, with_two_rows
@@ -269,3 +272,52 @@ def test_a_correction_says_that_it_would_move_the_waiting_table():
     office.head.submit("setup/criteria/1", {"way": "declining", "each": "2", "counts_from": "q4"})
     page = office.head.submit("setup/units/binh", {"because": "chủ trì", "first": "2025-04-01", "counts_from": "q1"})
     assert "mọi dòng đã sửa của bảng điểm cũng tính từ kỳ ấy" in page.text
+
+
+def three_approved(**classes):
+    year = Communes({WORK: 100}, "abc")
+    year.change("classes", class_rows("", percent="") | classes)
+    for unit, total in (("xa-a", 97), ("xa-b", 95), ("xa-c", 93)):
+        year.fill(unit, {"1": total})
+    year.approve()
+    return year
+
+
+def with_quota(year, quota):
+    policy = Snapshot.of(year.year.final_round()).rules.policy()
+    policy["classes"][0] |= {
+        "quota": {"order": "points", "ties": "none", "unused": "lost", **quota},
+        "otherwise": "next",
+    }
+    year.change("texts", {"awards": json.dumps(policy)})
+
+
+def assert_opens_with(year, notice):
+    for page in (year.head.get(), year.head.get("facts")):
+        assert page.status == 200
+        assert notice in page.text
+    assert [year.head.get(path).status for path in ("setup", "votes", "units/xa-a")] == [200] * 3
+    assert "/results/" not in year.head.publish().url
+
+
+def test_a_violation_that_may_deny_one_locks_no_page():
+    year = three_approved(**{"clean-0": "on"})
+    add_row(year.head, "violations", unit="xa-a", kind="Không phát hiện vi phạm")
+    assert_opens_with(year, "cũng có thể nghĩa là không có vi phạm")
+
+
+def test_one_who_is_left_without_a_group_locks_no_page():
+    year = three_approved()
+    with_quota(year, {"percent": 50, "of": "units", "rounding": "down", "within": "group"})
+    for unit in ("xa-b", "xa-c"):
+        add_row(year.head, "groups", unit=unit, new_group="Miền núi")
+    assert_opens_with(year, "không thuộc nhóm nào")
+
+
+def test_a_raise_that_lowers_a_quota_is_told_on_the_pages():
+    year = three_approved()
+    with_quota(year, {"percent": 70, "of": "ranked", "rounding": "down", "exception": {"at_most": 3}})
+    year.head.submit(
+        "facts?section=exceptions", {"exceptions-quota": "a", "exceptions-at_most": "1"}, having="exceptions-quota"
+    )
+    assert_opens_with(year, "hạ hạn mức")

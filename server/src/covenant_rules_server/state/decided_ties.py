@@ -10,7 +10,6 @@ from collections.abc import Iterator, Mapping
 from datetime import datetime
 from typing import Any
 
-import covenant_rules as cr
 from attrs import evolve
 from django.utils.translation import gettext as _
 
@@ -80,4 +79,4 @@ def _verdicts_without_decisions(snapshot: Snapshot) -> tuple[Any, ...]:
     scored = results.standings(snapshot)
     policy = results.conclusions_of(snapshot).policy
     undecided = evolve(policy, year=evolve(policy.year, decided=()))
-    return tuple(cr.conclude(evolve(scored, bloc=evolve(scored.bloc, awards=None)), undecided).verdicts)
+    return tuple(results.decide_under(scored, undecided).verdicts)

@@ -6,6 +6,8 @@ stay, and only new results are withheld.
 
 from __future__ import annotations
 
+from typing import Any
+
 import covenant_rules as cr
 from django.utils.translation import gettext as _
 
@@ -42,12 +44,19 @@ def refused_decisions(snapshot: Snapshot) -> tuple[cr.Diagnostic, ...]:
     policy = snapshot.policy
     # The year rests on the classes of its months, so their decisions can be refused here too.
     policies = [policy, *(term.policy for term in policy.terms)] if policy else []
-    if any(each.year.ballots or each.year.decided or each.year.violations for each in policies):
+    if any(map(_may_be_refused, policies)):
         try:
             cr.conclude(results.standings(snapshot))
         except cr.SpecError as error:
             return tuple(error.diagnostics)
     return ()
+
+
+def _may_be_refused(policy: Any) -> bool:
+    """Say whether a policy has facts that only the results can refuse, or a quota for groups that may omit a unit."""
+    facts = policy.year
+    has_quota_for_groups = any(rule.quota and rule.quota.within == "group" for rule in policy.decisions)
+    return bool(facts.ballots or facts.decided or facts.violations or facts.exceptions or has_quota_for_groups)
 
 
 def publication_until_mended(snapshot: Snapshot) -> Publication | None:
