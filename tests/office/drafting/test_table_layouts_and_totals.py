@@ -234,6 +234,13 @@ def test_rows_that_count_on_in_their_own_section_stay_siblings():
     assert not result.agrees
 
 
+def test_a_skipped_number_leaves_a_sections_rows_siblings():
+    first = "I|Ý thức|30 / 1|Đạo đức|10 / 2|Kỷ luật|10 / 3|Thái độ|10"
+    second = "II|Nhiệm vụ|70 / 1|Khối lượng|20 / 2|Chất lượng|25 / 3|Soạn thảo|20 / 4|Điều hành|12 / 5|Đoàn kết|8"
+    result = import_table(as_csv(table(f"{HEAD}{first} / {second} / 7|Khác|5{TOTAL}")))
+    assert sketch(result.definition()["contents"]) == "30(10 10 10) 70(20 25 20 12 8 5)"
+
+
 def test_a_section_gives_no_more_than_it_prints():
     result = import_table(as_csv(table(HEAD + PLAIN.replace("|30", "|35") + TOTAL)))
 
