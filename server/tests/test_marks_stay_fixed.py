@@ -301,3 +301,33 @@ def test_the_reason_for_sending_a_form_back_tells_no_sealed_mark():
         page = year.jurors["xa-a"].get(path)
         assert "Điểm chấm chéo ở “Phối hợp: Xã B chấm” đã bị xóa" in page.text
         assert "23,37" not in page.text
+
+
+def undo_merger(year):
+    proposal = year.head.submit("setup/units/xa-c/merger", {"former:xa-a": None})
+    year.head.submit(proposal)
+    return proposal.text
+
+
+def test_a_unit_that_read_marks_while_it_was_merged_cannot_change_its_own():
+    year = Marked()
+    merge(year, "xa-c", "xa-a")
+    year.appraise("xa-b")
+    undo_merger(year)
+    assert year.mark("xa-c", "0") == "28"
+
+
+def test_marks_come_back_to_a_row_that_was_edited_meanwhile():
+    year = Marked()
+    year.publish()
+    merge(year, "xa-c", "xa-a")
+    page = year.head.submit("setup/criteria/2", {"name": "Phối hợp công tác", "points": "60"})
+    for _press in range(2):
+        if "/setup/changes" not in page.url:
+            break
+        questions = page.main.xpath(".//select[contains(@name, ':')]")
+        page = year.head.submit(page, {each.name: each.xpath("option[@value!='']/@value")[0] for each in questions})
+
+    assert "của Xã A trở lại nguyên số, dù điểm chuẩn đã đổi từ 30 thành 60" in undo_merger(year)
+
+    assert year.bloc.total("xa-b") == 60 + (28 + 19) / 2

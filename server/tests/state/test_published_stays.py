@@ -141,11 +141,12 @@ def withdraw(year):
     year.head.post(f"/results/{publication_in_force(year.round).pk}", {"audience": "withdrawn"})
 
 
-def test_an_edit_reaches_a_review_that_was_withdrawn_before_it():
+def test_an_edit_reaches_a_withdrawn_review_once_a_form_is_sent_back():
     year = published_june()
     withdraw(year)
-    assert "70 → 72 · phải thẩm định, phê duyệt lại" in year.edit(LATE, way="declining", each=1)
-    assert not year.progress(A).is_settled
+    year.edit(LATE, way="declining", each=1)
+    assert "vẫn theo giao ước cũ" in year.head.submit("", having="publish").text
+    year.send_back(A)
     year.publish()
     assert year.total(A) == 72
 

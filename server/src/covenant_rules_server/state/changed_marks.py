@@ -13,6 +13,7 @@ from covenant_rules_server.state.keys import RETIRED, split_period
 from covenant_rules_server.state.misfits import Misfit
 from covenant_rules_server.state.publications import keeps_its_edition
 from covenant_rules_server.state.renames import Renames
+from covenant_rules_server.state.restored_marks import restored_rows
 from covenant_rules_server.state.rules import Rules
 from covenant_rules_server.state.sealed_marks import Mark, marking_of
 from covenant_rules_server.state.snapshots import Snapshot
@@ -23,12 +24,27 @@ def mark_notices(year: Year, new: Rules, renames: Renames, misfits: Sequence[Mis
     """Yield what a *new* edition does to given marks, for each round and cross-scored criterion."""
     if not new.bloc.covenant.jurors:
         return
+    yield from _restored_under_other_points(year, new, renames)
     for round_ in year.rounds.filter(part_of=None):
         snapshot = Snapshot.of(round_)
         if keeps_its_edition(snapshot):  # and so its marks
             continue
         cleared = {(misfit.unit, misfit.key) for misfit in misfits if misfit.round == round_}
         yield from (f"{round_}, {notice}" for notice in _notices_of_round(snapshot, new, renames, cleared))
+
+
+def _restored_under_other_points(year: Year, new: Rules, renames: Renames) -> Iterator[str]:
+    """Yield a notice for each row that got other points while a former unit, whose marks come back, was merged."""
+    now = Snapshot.of(year.final_round())
+    message = _("“{row}”: điểm chấm chéo của {juror} trở lại nguyên số, dù điểm chuẩn đã đổi từ {old} thành {new}.")
+    with_marks = {split_period(new_key)[0] for key, new_key in renames.keys.items() if key.startswith(RETIRED)}
+    for row in restored_rows(year, now.version.sheet, now.rules, new, renames):
+        before, after = row.old_criterion, row.new_criterion
+        if row.new_name in with_marks and before.points != after.points:
+            juror = spoken(new.titles[row.juror])
+            yield message.format(
+                row=spoken(after.title), juror=juror, old=points(before.points), new=points(after.points)
+            )
 
 
 def _notices_of_round(snapshot: Snapshot, new: Rules, renames: Renames, cleared: set[Mark]) -> Iterator[str]:

@@ -19,6 +19,7 @@ class BeforeMerger:
 
     rules: Rules
     entered: Mapping[str, Any]
+    sheet: int
 
     @classmethod
     def of(cls, sheet: int, unit: str) -> BeforeMerger | None:
@@ -28,7 +29,7 @@ class BeforeMerger:
         for pk, at, renames in year.sheet_set.filter(pk__lte=sheet).order_by("-pk").values_list("pk", "at", "renames"):
             rules = stored_rules(year.cache_key, pk, 0)
             if any(registration.unit == unit for registration in rules.bloc.registrations):
-                return cls(rules, votes.values_list("facts", flat=True).last() or {})
+                return cls(rules, votes.values_list("facts", flat=True).last() or {}, pk)
             if unit in renames.get("units", {}).values():  # before this edition, the id was another unit's or none's
                 return None
             votes = votes.filter(at__lt=at)

@@ -6,28 +6,55 @@ the edition renames the retired keys to those.
 
 from __future__ import annotations
 
-from collections.abc import Mapping
+from collections.abc import Iterable, Iterator, Mapping
+from typing import Any
 
-from attrs import evolve
+from attrs import evolve, frozen
 
 from covenant_rules_server.models import Figure, Sheet, Year
 from covenant_rules_server.state.answers import Answer, Answers
 from covenant_rules_server.state.keys import RETIRED, Key, period_of, split_period
-from covenant_rules_server.state.meanings import meanings
 from covenant_rules_server.state.mergers import BeforeMerger
 from covenant_rules_server.state.renames import Renames
 from covenant_rules_server.state.rules import Rules
 from covenant_rules_server.state.snapshots import Snapshot
 
 
-def restored_keys(year: Year, sheet: int, old: Rules, new: Rules) -> dict[str, str]:
-    """Return the new key of each retired one under which a former unit marked, if the *new* edition releases it."""
+@frozen
+class RestoredRow:
+    """The measure in which a *juror* marked in a criterion before its merger, and the one in which it does again."""
+
+    juror: str
+    old_name: str
+    new_name: str
+    old_criterion: Any
+    new_criterion: Any
+
+
+def restored_rows(year: Year, sheet: int, old: Rules, new: Rules, renames: Renames) -> Iterator[RestoredRow]:
+    """Yield the rows of the former units that the *new* edition releases.
+
+    A criterion may have another title or number by now, so it is recognised by the other jurors' measures.
+    """
     released = old.successors.keys() & (new.titles.keys() - new.successors.keys())
-    new_names: dict[str, str] = {}
     for unit in sorted(released):
-        if before := BeforeMerger.of(sheet, unit):
-            rows = _marks_by_row(new, unit)
-            new_names |= {name: rows[row] for row, name in _marks_by_row(before.rules, unit).items() if row in rows}
+        before = BeforeMerger.of(sheet, unit)
+        if before is None:
+            continue
+        editions = Sheet.objects.filter(year=year, pk__gt=before.sheet, pk__lte=sheet)
+        since = [*(Renames(**stored) for stored in editions.values_list("renames", flat=True)), renames]
+        for old_name, old_criterion, old_marks in _rows_of(before.rules, unit):
+            marks = old_marks
+            for later in since:
+                marks = set(map(later.key, marks))
+            for new_name, new_criterion, new_marks in _rows_of(new, unit):
+                if marks & (new_marks - {new_name}):
+                    yield RestoredRow(unit, old_name, new_name, old_criterion, new_criterion)
+
+
+def restored_keys(year: Year, sheet: int, rows: Iterable[RestoredRow]) -> dict[str, str]:
+    """Return the new key of each retired one under which a former unit marked in some *rows*."""
+    new_names = {row.old_name: row.new_name for row in rows}
     if not new_names:
         return {}
     retired: dict[str, str] = {}  # the later of two mergers counts
@@ -43,10 +70,13 @@ def restored_keys(year: Year, sheet: int, old: Rules, new: Rules) -> dict[str, s
     return restored
 
 
-def _marks_by_row(rules: Rules, juror: str) -> dict[object, str]:
-    """Return the measures in which a *juror* marks, by the titles of their criteria and the headings above those."""
-    names = (name for name, unit in rules.bloc.covenant.jurors.items() if unit == juror)
-    return {(meanings(rules)[name].owners, meanings(rules)[name].place): name for name in names}
+def _rows_of(rules: Rules, juror: str) -> Iterator[tuple[str, Any, set[str]]]:
+    """Yield each measure in which a *juror* marks, with its criterion and the measures of all jurors there."""
+    covenant = rules.bloc.covenant
+    for criterion in covenant.criteria:
+        for line in criterion.lines:
+            marks = covenant.jurors.keys() & set(line.measures)
+            yield from ((name, criterion, marks) for name in marks if covenant.jurors[name] == juror)
 
 
 def with_restored_marks(snapshot: Snapshot, answers: Mapping[str, Answers], renames: Renames) -> dict[str, Answers]:
