@@ -14,7 +14,6 @@ from django.utils.translation import gettext_lazy as _
 from covenant_rules_server.forms.drafts import TWICE, DraftForm, new_id, vietnamese
 from covenant_rules_server.forms.fields import AMOUNT, ValueField
 from covenant_rules_server.forms.standard_points import set_points
-from covenant_rules_server.forms.vacated_names import check_row_title
 from covenant_rules_server.services.editions import Draft
 from covenant_rules_server.state.tables import Node, last_day, outline
 from covenant_rules_server.state.uploaded_table import without_row
@@ -50,7 +49,6 @@ class NewCriterionForm(DraftForm):
         present = [node for node in siblings if last_day(node) == date.max]
         if any(vietnamese(node["title"]).casefold() == typed["name"].casefold() for node in present):
             raise forms.ValidationError({"name": TWICE.format(typed["name"])})
-        check_row_title(self.draft, typed["name"])
         loaded = self.draft.rules.bloc.covenant
         taken = {*self.nodes, *loaded.measures, *(line.id for line in loaded.lines)}
         name = _next_number(present or siblings, taken) or new_id(typed["name"], taken)
