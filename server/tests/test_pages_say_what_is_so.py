@@ -166,6 +166,10 @@ def test_approving_all_that_are_appraised_includes_granted_leave():
     office.head.submit("", {"appraised": "", "unit": None}, having="approve")
     assert [form.status for form in progress_of_all(office.snapshot("q1")).values()] == ["approved", "draft"]
 
+    office.head.post("units/an/send-back", {"reason": "không nghỉ cả quý"})
+    office.head.submit("", {"appraised": "", "unit": None}, having="approve")
+    assert not progress_of_all(office.snapshot("q1"))["an"].is_closed
+
 
 def test_a_year_of_persons_offers_no_view_of_a_colleagues_form():
     head = Office(["an"], rhythm="q").head
@@ -186,7 +190,42 @@ def test_a_name_is_used_again_only_once_its_bearer_is_renamed_in_force(renamed, 
     year = with_two_rows()
     year.head.submit(f"setup/{renamed}", {"name": "Tên mới"})
     page = year.head.submit(f"setup/{taker}", {field: name, "points": "5"})
-    assert f"“{name}” mới được đổi thành “Tên mới”" in page.text
+    assert f"Tên “{name}” không thể chuyển" in page.text
+
+
+def change_keeping_ids(year, path, typed):
+    """Apply an edit, and answer that each unit or row is still itself unless it was removed."""
+    page = year.head.submit(f"setup/{path}", typed)
+    answers = {}
+    for select in page.main.xpath(".//select[contains(@name, ':')]"):
+        old_id = select.name.partition(":")[2]
+        answers[select.name] = old_id if old_id in select.value_options else "~"
+    if answers:
+        page = year.head.submit(page, answers)
+    assert year.head.submit(page).url.endswith("/setup")
+
+
+@pytest.mark.parametrize(
+    "edits",
+    [
+        [("units/xa-a", {"remove": "on"}), ("units/xa-b", {"name": "Xã A"})],
+        [("criteria/2", {"way": "removed"}), ("criteria/1", {"name": "Hai"})],
+        [("criteria/1", {"name": "Hai"}), ("criteria/2", {"name": "Ba"})],
+    ],
+)
+def test_a_name_passes_to_another_only_in_two_proposals(edits):
+    year = Communes({"Một": 60, "Hai": 40}, "ab")
+    year.fill("xa-a", {"1": 50, "2": 40})
+    year.fill("xa-b", {"1": 31, "2": 12})
+    (first, typed_first), (second, typed_second) = edits
+    year.head.submit(f"setup/{first}", typed_first)
+
+    assert "không thể chuyển" in year.head.submit(f"setup/{second}", typed_second).text
+
+    year.head.post("setup/changes", {"discard": ""})
+    for path, typed in edits:
+        change_keeping_ids(year, path, typed)
+    assert year.now().answers("xa-b").at("final")["1"].value == "31"
 
 
 @pytest.mark.parametrize("period", ["", "q1"])
@@ -202,7 +241,7 @@ def test_a_decision_on_one_tie_settles_no_other_unasked(period):
         return year.head.submit("", having="publish")
 
     year.fill("xa-c", {year.key(WORK): 97})
-    assert "/results/" in first_press().url  # a third has only joined the tie
+    assert "nhưng nay là với Xã B; Xã C." in first_press().text
     year.fill("xa-b", {year.key(WORK): 82})
     assert lines(first_press(), "replaced-classes") == [
         "Quyết định “A” cho Xã A được ghi khi còn tranh với Xã B, nhưng nay là với Xã C."

@@ -1,7 +1,7 @@
 """Whether a meeting's decision still settles the tie for which it was made.
 
 A decision names only whom it is for. Its *rivals* are those for whom the same class or award stays open without any
-decision. It still holds if another joins them, but not if all of them are others than when it was entered.
+decision. It still holds if one of them drops out, but the meeting has not compared one who joins them later.
 """
 
 from __future__ import annotations
@@ -36,7 +36,7 @@ def decisions_for_other_ties(now: Snapshot) -> list[str]:
         if not rivals or not then.can_be_scored:
             continue
         rivals_then = _rivals(then, then.renames.earlier_unit(unit), name)
-        if rivals_then and set(rivals).isdisjoint(map(then.stored_unit, rivals_then)):
+        if rivals_then and not set(rivals).issubset(map(then.stored_unit, rivals_then)):
             line = message.format(
                 name=spoken(now.policy.title(name)),
                 unit=spoken(names[unit]),
