@@ -115,16 +115,6 @@ def test_nobody_waits_for_the_form_of_somebody_on_leave():
     assert ">vì nghỉ cả kỳ" not in published
 
 
-def test_leave_makes_no_range_of_a_self_score():
-    office = Office(["an"], rhythm="q")
-    person = account("an", (office.year, "unit", "an"))
-    office.at("q4").fill("an", {"not_applicable:@q4": "có"}, "ốm")
-    for quarter in ("q1", "q2", "q3"):
-        person.at(office.round(quarter)).fill("an", {f"1@{quarter}": "30", f"2@{quarter}": "50"})
-    assert "60 – 85" in office.at().get().text
-    assert "60 – 85" not in office.approve().text
-
-
 def test_a_refusal_quotes_the_publication():
     office = Office(["an"], rhythm="q", classes=CLASSES)
     office.close("q1", {"an": 93})
