@@ -356,7 +356,20 @@ def test_one_who_is_left_without_a_group_locks_no_page():
 def test_a_raise_that_lowers_a_quota_is_told_on_the_pages():
     year = three_approved()
     with_quota(year, {"percent": 70, "of": "ranked", "rounding": "down", "exception": {"at_most": 3}})
-    year.head.submit(
-        "facts?section=exceptions", {"exceptions-quota": "a", "exceptions-at_most": "1"}, having="exceptions-quota"
-    )
+    typed = {"exceptions-quota": year.now().policy.classes[0].id, "exceptions-at_most": "1"}
+    typed |= {"exceptions-authority": "UBND tỉnh", "exceptions-because": "QĐ 1"}
+    page = year.head.submit("facts?section=exceptions", typed, having="exceptions-quota")
+    assert year.now().policy.year.exceptions, page.text
     assert_opens_with(year, "hạ hạn mức")
+
+
+def test_an_award_with_the_id_of_a_class_keeps_its_title():
+    year = three_approved()
+    policy = Snapshot.of(year.year.final_round()).rules.policy()
+    quota = {"at_most": 1, "order": "rank", "ties": "none", "unused": "lost"}
+    policy["awards"] = [{"id": policy["classes"][0]["id"], "title": "Cờ thi đua", "when": [], "quota": quota}]
+
+    assert "Xã A sẽ được “Cờ thi đua”" in year.change("texts", {"awards": json.dumps(policy)})
+    year.publish()
+    first, *_others = results.summary_of(results.latest_publication(year.year))
+    assert (first["class_title"]["vi"], first["awards"][0]["vi"]) == ("A", "Cờ thi đua")

@@ -413,7 +413,7 @@ def _award_titles(rules: Rules, section: str) -> dict[str, cr.Text]:
     """Return the titles of the awards that a row of *section* can name, by their ids."""
     policy = rules.bloc.awards
     if policy and section == "earlier":  # past years: those already listed, and this year's classes and awards
-        listed = {earlier.award: policy.title(earlier.award) for earlier in policy.year.earlier or ()}
+        listed = {earlier.award: policy.title(earlier.award, "award") for earlier in policy.year.earlier or ()}
         return listed | {decision.id: decision.title for decision in policy.decisions}
     titles = {award.id: award.title for award in (policy.awards if policy else ())}
     if section == "proposed":  # only the awards for which somebody can be proposed

@@ -38,7 +38,7 @@ def decisions_for_other_ties(now: Snapshot) -> list[str]:
         rivals_then = _rivals(then, then.renames.earlier_unit(unit), name)
         if rivals_then and not set(rivals).issubset(map(then.stored_unit, rivals_then)):
             line = message.format(
-                name=spoken(now.policy.title(name)),
+                name=spoken(now.policy.title(name, "award" if decision.get("award") else "class")),
                 unit=spoken(names[unit]),
                 then="; ".join(spoken(then.rules_with_facts.names[rival]) for rival in rivals_then),
                 now="; ".join(spoken(names[rival]) for rival in rivals),

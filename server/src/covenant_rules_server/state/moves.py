@@ -111,10 +111,10 @@ def award_changes(old: cr.Standings, new: cr.Standings, renames: Renames) -> Ite
         old_awards.add(award_and_winner)
         new_state = new_states.get(award_and_winner, "refused")  # without a verdict, they do not get it
         if new_state != "given":
-            yield AwardChange(before.policy.title(award.name), _name(before, award.unit), new_state)
+            yield AwardChange(before.policy.title(award.name, "award"), _name(before, award.unit), new_state)
     for award in after.awards:
         if (award.name, award.unit) not in old_awards:
-            yield AwardChange(after.policy.title(award.name), _name(after, award.unit), "given")
+            yield AwardChange(after.policy.title(award.name, "award"), _name(after, award.unit), "given")
 
 
 def open_class_changes(old: cr.Standings, new: cr.Standings, renames: Renames) -> Iterator[AwardChange]:
