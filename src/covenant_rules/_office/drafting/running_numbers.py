@@ -51,13 +51,12 @@ def _are_separate_lists(items: Sequence[Item], numbered: Sequence[Item]) -> bool
         if item not in plain:
             continue
         number = int(item.label.segments[0])
+        # A list may skip a number. But in I, 1, 2, 3, II, 1, 4, 5, the 4 counts on from the list under I.
+        resumes_previous_list = number != last_number + 1 and number == end_of_previous_list + 1
         if number == 1 and (position == 0 or rows[position - 1] not in plain):
             lists += 1
             end_of_previous_list = last_number
-        elif number <= last_number:
-            return False
-        # A list may skip a number. But in I, 1, 2, 3, II, 1, 4, 5, the 4 does count on from the list under I.
-        elif number != last_number + 1 and number == end_of_previous_list + 1:
+        elif number <= last_number or resumes_previous_list:
             return False
         last_number = number
     return lists > 1
