@@ -5,7 +5,7 @@ import json
 import covenant_rules as cr
 import pytest
 
-from covenant_rules_server.state import results
+from covenant_rules_server.state import results, warnings
 from covenant_rules_server.state.progress import progress_of_all
 from covenant_rules_server.state.snapshots import Snapshot
 
@@ -64,7 +64,7 @@ def test_a_proposal_names_a_class_that_was_open_or_becomes_so():
     assert year.progress("xa-b").is_closed
 
 
-def test_a_bloc_without_classes_or_awards_records_a_violation_too():
+def test_a_bloc_without_classes_or_awards_records_a_violation_too(monkeypatch):
     year = Communes({WORK: 100}, "ab")
     year.head.submit("facts", {"violations-unit": "xa-a", "violations-kind": "kỷ luật"}, having="violations-unit")
     year.change("units/xa-b", {"name": "Xã Bình"})
@@ -79,6 +79,8 @@ def test_a_bloc_without_classes_or_awards_records_a_violation_too():
     year.head.change("setup/links/blocs", {"bloc:cum-xa": "on"})
     assert lines(year.head.get("facts"), "carried")[0].startswith("Xã A: kỷ luật")
     assert "có cảnh báo" not in year.head.get().text + year.head.get("setup").text
+    monkeypatch.setattr(warnings, "OWN_ADDITIONS", {})  # then the source has a warning to show
+    assert "có cảnh báo" in year.head.get("setup").text
 
 
 def with_posts():
