@@ -375,3 +375,29 @@ def test_an_award_with_the_id_of_a_class_keeps_its_title():
     year.publish()
     first, *_others = results.summary_of(results.latest_publication(year.year))
     assert (first["class_title"]["vi"], first["awards"][0]["vi"]) == ("A", "Cờ thi đua")
+
+
+def test_no_edit_moves_an_approved_class_unseen_while_a_fact_is_refused():
+    year = three_approved(**{"clean-0": "on"})
+    add_row(year.head, "violations", unit="xa-a", kind="Không phát hiện vi phạm")
+
+    page = year.head.submit("setup/classes", {"least-0": "96"})
+
+    assert "Chưa biết bản sửa đổi xếp loại của ai" in page.text
+    assert "cũng có thể nghĩa là không có vi phạm" in page.text
+    year.head.post("setup/changes", {"discard": ""})
+    year.head.submit("facts?section=violations", {"remove": "0"}, having="violations-unit")
+    year.change("classes", {"least-0": "96"})
+    assert [year.progress(unit).is_settled for unit in year.units] == [True, False, False]
+
+
+def test_an_edit_may_itself_end_the_refusal_of_a_fact():
+    year = three_approved()
+    without_quota = json.dumps(year.now().rules.policy())
+    with_quota(year, {"percent": 50, "of": "units", "rounding": "down", "within": "group"})
+    year.approve()
+    for unit in ("xa-b", "xa-c"):
+        add_row(year.head, "groups", unit=unit, new_group="Miền núi")
+    assert year.classes() == {}
+    year.change("texts", {"awards": without_quota})
+    assert year.classes() == dict.fromkeys(year.units, "A")
