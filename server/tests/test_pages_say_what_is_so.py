@@ -306,6 +306,11 @@ def test_a_row_gets_a_new_post_from_a_later_quarter():
     assert [office.today(period)["an"][0] for period in ("q1", "q2")] == [98, 91]
     assert "Có thay đổi" not in head.get(first.url).text
 
+    office.close("q2")
+    posts = {"posts": f"Lãnh đạo; {post}; Kế toán"}
+    assert "vị trí mới cả ở các dòng của kỳ trước" in head.submit("setup/criteria/3", posts).text
+    assert "Kế toán 100" in head.change("setup/criteria/3a", posts).text
+
 
 def test_a_correction_says_that_it_would_move_the_waiting_table():
     office = Office(["an", "binh"], rhythm="q")
