@@ -86,7 +86,7 @@ def test_no_change_of_the_setup_alters_a_published_review(pytestconfig):
 def test_a_review_opens_with_its_own_edition_until_the_head_corrects_it():
     year = published_june()
     told = year.edit(WORK, points=20)
-    assert "Sơ kết đã công bố được giữ nguyên" in told
+    assert "Sơ kết được giữ nguyên" in told
     assert f"Xã A, {WORK}: số liệu “28” sẽ bị xóa." in told
     told = year.change("upload", {"covenant": table({FOREST: 50, LATE: 20, WORK: 20})})
     assert "Sơ kết" not in told
@@ -144,7 +144,9 @@ def withdraw(year):
 def test_an_edit_reaches_a_withdrawn_review_once_a_form_is_sent_back():
     year = published_june()
     withdraw(year)
-    year.edit(LATE, way="declining", each=1)
+    told = year.edit(LATE, way="declining", each=1)
+    assert "Sơ kết được giữ nguyên" in told
+    assert "đã công bố" not in told
     assert "vẫn theo giao ước cũ" in year.head.submit("", having="publish").text
     year.send_back(A)
     year.publish()
