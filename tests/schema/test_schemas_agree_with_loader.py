@@ -7,8 +7,9 @@ import re
 from copy import deepcopy
 from decimal import Decimal
 from fractions import Fraction
-from functools import cache
+from functools import cache, reduce
 from itertools import islice
+from operator import getitem
 from pathlib import Path
 from tempfile import TemporaryDirectory
 
@@ -185,6 +186,10 @@ def changed(data, value):
         around[path[-1]] = deepcopy(data.draw(st.sampled_from(OTHERS)))  # later draws change what is inside
 
 
+def has_empty_setting(value):
+    return any("with" in path[:-1] and reduce(getitem, path, value) == "" for path in places(value))
+
+
 @pytest.mark.slow
 @MANY
 @given(strategies.covenants(), st.data())
@@ -195,7 +200,9 @@ def test_schema_and_loader_judge_a_changed_sheet_alike(tmp_path, covenant, data)
     text = writing.text(value).lstrip("\n")
     codes = loads(tmp_path, text)
     found = said("covenant", as_json(parse_yaml(text, "covenant.yaml").value), core=True)
-    if codes & SHAPE:
+    if has_empty_setting(value):  # a schema takes any text for a setting, since only its rule can read that
+        assert codes
+    elif codes & SHAPE:
         assert found, codes
     elif not codes & EITHER:
         assert found == [], codes
