@@ -3,6 +3,7 @@
 The earlier release runs `write DATA CASE ...`, and today's code `check DATA`, which prints what fails.
 """
 
+import re
 import shutil
 import sys
 from pathlib import Path
@@ -54,7 +55,7 @@ def _fix_and_publish(before):
     for page in ("", "setup", "setup/texts", "setup/classes", "history", f"units/{next(iter(totals))}"):
         assert head.get(page).status == 200, f"the page /{page} is locked"
     if any(withholds_points(Snapshot.of(bloc.round), unit) for unit in totals):  # no one fix fits these
-        assert "không nhận" in head.get().text, "it does not say what to mend"
+        assert re.search("không (được )?nhận", head.get().text), "it does not say what to mend"
         assert "/results/" not in head.publish().url, "it is published with a refused rule or figure"
         return
     # The server keeps figures and not their files, so a refused table of reports leaves nothing to fix.
