@@ -76,8 +76,8 @@ def test_a_span_is_the_weighted_mean_of_the_periods_worked(quarters):
 @given(shrinking(draw_quarters))
 def test_a_criterion_is_judged_by_the_periods_in_which_it_was_scored(quarters):
     """Its share of the standard leaves out the quarters in which its content was agreed or exempt."""
-    scored = [quarter for quarter in quarters.values() if quarter.kind == "scored"]
-    assume(scored)
+    assume(any(quarter.kind == "scored" for quarter in quarters.values()))
+    scored = [quarter for quarter in map(without_confirmation, quarters.values()) if quarter.kind == "scored"]
     mean = Fraction(
         sum(quarter.weight * quarter.cases for quarter in scored), sum(quarter.weight for quarter in scored)
     )
