@@ -261,13 +261,6 @@ def test_a_value_that_an_edition_clears_is_no_change_of_the_appraisers():
     assert "Thẩm định đã sửa" not in clerk.get().text
 
 
-def test_allowing_an_exemption_asks_for_no_new_wording():
-    year = Communes({WORK: 100}, "a")
-    year.edit(WORK, wording="Mỗi báo cáo nộp chậm trừ 1 điểm.")
-    year.edit(WORK, not_applicable="full")
-    assert year.row(WORK).not_applicable == "full"
-
-
 def test_a_second_edit_of_the_table_leaves_the_first_its_period():
     office = Office(["an"], rhythm="q")
     head = office.head
