@@ -39,7 +39,8 @@ def _restored_under_other_points(year: Year, new: Rules, renames: Renames) -> It
     message = _("“{row}”: điểm chấm chéo của {juror} trở lại nguyên số, dù điểm chuẩn đã đổi từ {old} thành {new}.")
     with_marks = {split_period(new_key)[0] for key, new_key in renames.keys.items() if key.startswith(RETIRED)}
     for row in restored_rows(year, now.version.sheet, now.rules, new, renames):
-        before, after = row.old_criterion, row.new_criterion
+        before = row.old_criterion
+        after = row.new_criterion
         if row.new_name in with_marks and before.points != after.points:
             juror = spoken(new.titles[row.juror])
             yield message.format(

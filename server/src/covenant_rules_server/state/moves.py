@@ -61,7 +61,8 @@ def moves_of(
     keeps_covenant = new.texts["covenant"] == snapshot.rules.texts["covenant"]
     old_classes = _settled_classes(results.standings(snapshot)) if not is_refused else {}
     new_classes = _settled_classes(new_standings)
-    for unit in participants(snapshot) if snapshot.periods else snapshot.rules.titles:
+    units = participants(snapshot) if snapshot.periods else snapshot.rules.titles
+    for unit in units:
         registration = new.registrations.get(renames.unit(unit))
         if registration is None:  # it has left the bloc
             continue

@@ -305,7 +305,8 @@ def _read_copy(
         readers.append(ColumnReader(covenant, own, columns, resolved, title, problems, dropped))
         yield from readers[-1].read()
     for own in matchings:
-        problems += _check_uncounted_amounts(own, [one for one in readers if one.matching == own])
+        own_readers = [reader for reader in readers if reader.matching == own]
+        problems += _check_uncounted_amounts(own, own_readers)
 
 
 def _dropped_parts(scorer: Scorer, vocabulary: Vocabulary) -> frozenset[str]:

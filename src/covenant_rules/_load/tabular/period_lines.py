@@ -237,7 +237,8 @@ def periods_outside_school_year(line: str, vocabulary: Vocabulary) -> list[str]:
         return []
     if before and not (TITLE.match(before) or MENTION.match(before) or _TERM.match(before)):
         return []
-    names, opening = vocabulary.period_names, _opening_of_school_year(vocabulary)
+    names = vocabulary.period_names
+    opening = _opening_of_school_year(vocabulary)
     outside = []
     for period in names.periods:
         months = names.months_of(period.id)

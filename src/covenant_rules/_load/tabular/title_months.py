@@ -90,7 +90,8 @@ def _months_spanned(words: str, own: Months, vocabulary: Vocabulary) -> set[int]
     named = [months for months in named if len(months.numbers) == len(own.numbers)] or named
     if not named:
         return set()
-    start, end = named[0], named[-1]
+    start = named[0]
+    end = named[-1]
     steps = (end.last - start.first) % 12
     if start.year and end.year:  # from November to next November is a whole year
         steps = max(steps, 12 * (end.year - start.year) + end.last - start.first)

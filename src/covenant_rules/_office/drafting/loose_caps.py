@@ -49,9 +49,12 @@ def caps_in_rows(root: Item, items: Sequence[Item]) -> Iterator[tuple[str, Effec
     """Yield the words of each cap among a table's *items* that is no criterion's own, with what it limits."""
     totals = [item for item in items if item.is_total]
     closing = [remark for section in root.children for remark in _closing_remarks(section)]
+    rows = [*totals, *closing]
     last_remarks = list(takewhile(_is_remark, reversed(items)))
     follows_total = bool(totals) and totals[-1] is items[-len(last_remarks) - 1]
-    for row in dict.fromkeys([*totals, *closing, *(last_remarks if follows_total else ())]):
+    if follows_total:
+        rows += last_remarks
+    for row in dict.fromkeys(rows):
         for effect in capped_effects(row.text):
             yield row.text, effect
     # A bare number in a total's column of bonuses may be only the sum of that column.
