@@ -362,6 +362,11 @@ def test_the_school_year_of_something_else_does_no_harm(tmp_path, line):
         "(Từ ngày 1 tháng 3 đến ngày 31 tháng 3 năm 2026)",
         "Thời gian: 01/03/2026 - 31/03/2026",
         "BẢNG ĐIỂM (01/3 - 31/3/2026)",
+        "BANG DIEM THANG BA",
+        "BANG DIEM THANG BA NAM 2026 CUA PHONG KE TOAN",
+        "BẢNG ĐIỂM THANG BA NĂM 2026",
+        "Kỳ: từ 26/02/2026 đến 25/3/2026",
+        "BẢNG ĐIỂM (từ ngày 15 tháng 2 đến ngày 14 tháng 3)",
     ],
 )
 def test_a_title_that_gives_no_month_still_contradicts_a_copied_worksheet(tmp_path, line):
@@ -387,10 +392,37 @@ def test_a_title_that_gives_no_month_still_contradicts_a_copied_worksheet(tmp_pa
         "Kỳ Anh, tháng 4 năm 2026",
         "Kỷ luật: khiển trách tháng 12/2025",
         "Từ tháng 1/2026 áp dụng thang điểm mới",
+        "PHIEU DANH GIA THANG TU CHAM",
+        "BANG DIEM THANG NAM 2026",
+        "BẢNG ĐIỂM THANG MƯỜI",
+        "Kỳ: từ 11/2 đến 10/3",
+        "Kỳ: từ 11/3 đến 10/4",
+        "Kỳ: từ 26/3 đến 02/4",
+        "KẾT QUẢ từ 20/3 đến 19/5",
     ],
 )
 def test_the_time_of_something_else_does_not_contradict_a_worksheet(tmp_path, line):
     assert marks(workbook(tmp_path, [line, HEADER, MARK], sheet="Tháng 3")) == MARCH
+
+
+@pytest.mark.parametrize(
+    ("periods", "days", "own", "touched"),
+    [
+        (MONTHS, "01/3 đến 01/4", "t3", "t4"),
+        (MONTHS, "26/12/2025 đến 25/01/2026", "t1", "t12"),
+        (QUARTERS, "15/3/2026 đến 14/6/2026", "q2", "q1"),
+    ],
+)
+def test_a_range_of_days_is_not_of_a_period_that_it_only_touches(tmp_path, periods, days, own, touched):
+    rows = [f"Kỳ: từ {days}", HEADER, MARK]
+    assert marks(workbook(tmp_path, rows, sheet=own), periods) == {own: 80}
+    assert refusal(workbook(tmp_path, rows, sheet=touched), periods).code == "E619"
+
+
+def test_a_period_that_begins_late_in_its_month_may_print_its_days(tmp_path):
+    periods = [m.Period("t2", "Tháng 2", valid=m.Dates(date(2026, 2, 16), date(2026, 3, 15)))]
+    path = workbook(tmp_path, ["Kỳ: từ 16/2 đến 15/3", HEADER, MARK], sheet="Tháng 2")
+    assert marks(path, periods) == {"t2": 80}
 
 
 def test_a_year_from_december_may_count_its_own_quarters(tmp_path):

@@ -6,9 +6,9 @@ Start at `rows.py`, which turns the tables of a file into cells.
 2. `tables.py` finds the tables. `headers.py` finds the header of each, `layout.py` decides what its columns hold, and
    `row_sorter.py` skips totals and signatures. `labels.py` has the words for all these, `vocabulary.py` a bloc's names.
    `identity.py` says which columns tell who a row is, and `namesakes.py` keeps two people of one name apart.
-   `captions.py`, `caption_periods.py`, `period_lines.py` and `title_months.py` read the lines above a table, and
-   `period_checks.py` refuses another year. `other_months.py` and `compared_columns.py` keep other months from
-   taking its figures, and `unclear_names.py` finds the names whose month has two readings.
+   `captions.py`, `caption_periods.py`, `period_lines.py`, `title_months.py` and `day_ranges.py` read the lines above
+   a table, and `period_checks.py` refuses another year. `other_months.py` and `compared_columns.py` keep other months
+   from taking its figures, and `unclear_names.py` finds the names whose month has two readings.
 3. `figures.py` or `task_lists.py` makes the cells.
 4. `values.py` parses a cell's figure, and `special_answers.py` the yes or no of a special row.
 

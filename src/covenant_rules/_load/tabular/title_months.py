@@ -10,6 +10,7 @@ import re
 
 from covenant_rules._common.language import fold_for_search
 from covenant_rules._engine.scoring.period_names import Months, months_named
+from covenant_rules._load.tabular.day_ranges import EARLIEST_START, days_as_months
 from covenant_rules._load.tabular.labels import MAX_LABEL_LENGTH
 from covenant_rules._load.tabular.other_months import names_own_date, without_scale
 from covenant_rules._load.tabular.period_lines import (
@@ -37,20 +38,24 @@ _SOMETHING_ELSE = re.compile(
 _ANNIVERSARY = re.compile(
     r"\b(chao mung|k[yi] niem)\b(?:(?!\btu ).)*?\b\d\d?(/| thang )\d\d?\b[\d/ –-]*"
 )
-# `26/3/2026` or `ngày 26 tháng 3 năm 2026`; the groups are the month and the year.
-_DAY = r"(?:(?:ngay )?\b\d\d?/|ngay\W*\d* ?thang )(\d\d?)\b((?:/| nam )\d+)?"
-_RANGE_OF_DAYS = re.compile(rf"{_DAY} ?(?:den(?: het)?|[–-]) ?{_DAY}")
 _WORDS = "một,hai,ba,tư,năm,sáu,bảy,tám,chín,mười,mười một,mười hai"
 _NUMBERS = {word: number for number, word in enumerate(_WORDS.split(","), 1)} | {"giêng": 1}
+_SPELLINGS = _NUMBERS | {fold_for_search(word): number for word, number in _NUMBERS.items()}
 # The longest word is tried first. `Hàng tháng` is monthly, and in `tháng năm 2026` the month was left blank.
 _IN_WORDS = re.compile(
     rf"(?<!h[àằ]ng )tháng ({'|'.join(reversed(_NUMBERS))})\b(?!(?<=năm):? (\d|học|nay))"
+)
+# Without its tones, a month may be other words, as in `tháng tự chấm` (self-scored) or `tháng sau` (next month).
+# So it must stand before its year, a dash or `của` (of), or at the end.
+_IN_TONELESS_WORDS = re.compile(
+    rf"(?<!h[aàằ]ng )\bthang ({'|'.join(_SPELLINGS)})"
+    r"(?=\W*$|/\d|,? n[aă]m |(?<!n[aă]m) \d{4}| [–—(-]| c[uủ]a )"
 )
 
 
 def may_name_other_period(line: str, name: Place, vocabulary: Vocabulary) -> bool:
     """Say whether *line* is a title that speaks of some time, and leaves out the period of a worksheet's *name*."""
-    words = _words_on_own_time(line)
+    words = days_as_months(_words_on_own_time(line), _usual_length(name, vocabulary))
     if name.months is None:  # as for a week
         place = place_of_title(words, vocabulary)
         is_range = re.search(r"\b\d\d? ?[–-] ?\d\d?\b", words)
@@ -59,23 +64,31 @@ def may_name_other_period(line: str, name: Place, vocabulary: Vocabulary) -> boo
     return bool(months) and months.isdisjoint(name.months.numbers)
 
 
+def _usual_length(name: Place, vocabulary: Vocabulary) -> int | None:
+    """Return how many months a *name* stands for; None for a week, or if its period begins late in its first month."""
+    if name.months is None:
+        return None
+    start = next(each for each in vocabulary.covenant.periods if each.id == name.period).valid.first
+    if start and start.month == name.months.first and start.day >= EARLIEST_START:
+        return None
+    return len(name.months.numbers)
+
+
 def _words_on_own_time(line: str) -> str:
     """Return what a title may say of its table's time, folded and with months as numbers; "" for any other line.
 
-    >>> _words_on_own_time("KẾT QUẢ THÁNG BA SO VỚI THÁNG 2"), _words_on_own_time("Kỳ: 26/2 - 25/3")
-    ('ket qua thang 3 ', 'ky: thang 2, thang 3')
+    >>> _words_on_own_time("KẾT QUẢ THÁNG BA SO VỚI THÁNG 2")
+    'ket qua thang 3 '
     """
     if len(line) > MAX_LABEL_LENGTH or names_own_date(line):
         return ""
     in_numbers = _IN_WORDS.sub(lambda match: f"tháng {_NUMBERS[match[1]]}", line.lower())
+    in_numbers = _IN_TONELESS_WORDS.sub(lambda match: f"thang {_SPELLINGS[match[1]]}", in_numbers)
     words = _SOMETHING_ELSE.sub("", fold_for_search(without_scale(in_numbers)))
     words = _ANNIVERSARY.sub("", words)
     words = words.replace("tu dau nam den", "tu thang 1 den")  # from the start of the year to
     beginning = _BEGINNING.search(words)
-    if beginning is None:
-        return ""
-    words = _RANGE_OF_DAYS.sub(r"thang \1\2, thang \3\4", words[beginning.start() :])
-    return re.sub(_DAY, "", words)  # a single day is that of a signature or a holiday
+    return words[beginning.start() :] if beginning else ""
 
 
 def _months_spanned(words: str, own: Months, vocabulary: Vocabulary) -> set[int]:

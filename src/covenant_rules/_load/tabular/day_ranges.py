@@ -1,0 +1,44 @@
+"""Say for which months a range of days in a title stands. Titles are in lower case and without diacritics.
+
+Offices often close their books before a month ends, so that March runs from 26 February to 25 March.
+"""
+
+from __future__ import annotations
+
+import re
+
+# `26/3/2026` or `ngày 26 tháng 3 năm 2026`; the groups are the day in either form, the month and the year.
+_DAY = r"(?:(?:ngay )?\b(\d\d?)/|ngay\W*(\d*) ?thang )(\d\d?)\b((?:/| nam )\d+)?"
+_RANGE_OF_DAYS = re.compile(rf"{_DAY} ?(?:den(?: het)?|[–-]) ?{_DAY}")
+# A period may begin on this day of the month before it, or end on this day of the month after it.
+EARLIEST_START = 15
+_LATEST_END = 5
+
+
+def days_as_months(title: str, length: int | None) -> str:
+    """Return *title* with months in place of each range of days, in a table for a period of *length* months.
+
+    >>> days_as_months("ky: 26/2 - 25/3", 1), days_as_months("ky: 26/2 - 25/3", 3)
+    ('ky: thang 3, thang 3', 'ky: thang 2, thang 3')
+    """
+    title = _RANGE_OF_DAYS.sub(lambda days: _months_of(days, length), title)
+    return re.sub(_DAY, "", title)  # a single day is that of a signature or a holiday
+
+
+def _months_of(days: re.Match[str], length: int | None) -> str:
+    """Return the first and the last month of a range, without one that a period of *length* months only touches."""
+    first_month = int(days[3])
+    last_month = int(days[7])
+    first_year = days[4] or ""
+    last_year = days[8] or ""
+    is_one_month_too_long = (last_month - first_month) % 12 == length
+    first_day = days[1] or days[2]
+    last_day = days[5] or days[6]
+    if is_one_month_too_long and first_day and last_day:
+        starts_late = int(first_day) >= EARLIEST_START
+        ends_early = int(last_day) <= _LATEST_END
+        if starts_late and not ends_early:
+            return f"thang {first_month % 12 + 1}, thang {last_month}"
+        if ends_early and not starts_late:
+            return f"thang {first_month}, thang {(last_month - 2) % 12 + 1}"
+    return f"thang {first_month}{first_year}, thang {last_month}{last_year}"
