@@ -89,6 +89,15 @@ def test_what_rounding_hides_is_gained_all_the_same(tmp_path):
     assert (point.after, point.exact, point.printed) == (71, 1, 1)
 
 
+def test_a_mark_is_not_advised_to_rise_just_enough_to_be_rounded_up(answer):
+    """Each criterion is rounded to two decimals, so 8.995 would count as 9. Nobody gives such a mark."""
+    mark = "{title: {vi: Điểm, en: Mark}, unit: points, low: 0, high: 10, decimals: 4}"
+    line = "award: core.graded, with: {step: 0.0001}, from: {given: g}"
+    head = HEAD.replace("at: total", "at: criterion")
+    found = answer(one_criterion(line, measures={"g": mark}, points=10), "a,final,g,8,", "g", head)
+    assert (found[Wish.RISE].after, found[Wish.POINT].after) == (F("8.01"), 9)
+
+
 def test_fewer_cases_of_a_penalty_gain(answer):
     """4 late reports at 0.4 cost 1.6; one fewer gains 0.4, three fewer 1.2, which is the first full point."""
     award = "award: core.yes_no, with: {yes: 5, no: 0}, from: {met: y}"

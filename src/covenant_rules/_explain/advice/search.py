@@ -6,7 +6,8 @@ those by bisection. So all that is found has been scored.
 - The *grain* is the distance between the values of a figure. A *position* counts grains: at 0.1, 92.5 is 925.
 - An *edge* is a position beside a turn. The *stops* are the edges, the ends of the range and the reported value.
 - A value is *advisable* unless it gains in the wrong way, for example by putting off a deadline.
-- An *undeclared* figure has no declared measure, and so takes 15 decimals. Advice for it moves in coarser *strides*.
+- An *undeclared* figure has no declared measure, and so takes 15 decimals. Advice for it, and for a mark
+  with more than two decimals, moves in coarser *strides*.
 """
 
 from __future__ import annotations
@@ -59,7 +60,7 @@ class FigureSearch:
 
     Attributes:
         value: what the unit reported. It lies between the positions `_below` and `_above`, which are mostly equal.
-        stride: the positions from one advised value to the next; more than 1 only for an undeclared figure.
+        stride: the positions from one advised value to the next; mostly 1.
         moves_one_way: whether the points are proved to move one way, so that no stretch can hide a gain.
         aim: the points beyond which no gain is wanted, if there are such.
 
@@ -95,7 +96,12 @@ class FigureSearch:
         self._trials: dict[int, _Trial] = {}
 
     def _advised_step(self, measure: str) -> Fraction:
-        """Return the distance between advised values; nobody aims at the 15 decimals of an undeclared figure."""
+        """Return the distance between advised values; nobody aims at the 15 decimals of an undeclared figure.
+
+        Nor does anybody aim at 8.995 points, although a mark may have such decimals, and rounding makes them 9.
+        """
+        if self.quantity.unit is Unit.POINTS and FINEST % self._grain == 0:
+            return FINEST
         if self._grain != UNDECLARED_GRAIN:
             return self._grain
         if measure in self.unit_values.formulas.counts and self.value.denominator == 1:
