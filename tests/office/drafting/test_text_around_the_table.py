@@ -44,6 +44,39 @@ def test_rules_around_a_word_table_are_quoted_and_other_text_is_not(place):
     assert draft.perfect_total == 10
 
 
+CLASSES = ["Xếp loại:", "Loại A: từ 9 điểm trở lên", "Loại B: từ 7 đến dưới 9 điểm", "Loại C: dưới 7 điểm"]
+
+
+def worksheet(*below):
+    lines = [*(";".join(row) for row in ROWS), *below]
+    return cr.import_table("\n".join(lines).encode())
+
+
+def quoted(draft):
+    return [(warning.code, warning.values["text"].vi) for warning in draft.diagnostics]
+
+
+@pytest.mark.parametrize("cells", ["{};;", ";{};"])
+@pytest.mark.parametrize(
+    "notes", [CLASSES, CLASSES[1:], ["XẾP LOẠI", *CLASSES[1:]], [RULES[2], *CLASSES], [*CLASSES, RULES[3]]]
+)
+def test_words_under_the_total_of_a_worksheet_are_read_like_paragraphs_under_a_word_table(notes, cells):
+    in_rows = worksheet(*map(cells.format, notes))
+    in_word = imported(below=notes)
+
+    criteria = in_rows.definition()["contents"][0]["criteria"]
+    assert [each.keys() & {"wording", "review"} for each in criteria] == [set(), set()]
+    assert in_rows.definition()["contents"][1:] == in_word.definition()["contents"][1:]
+    assert quoted(in_rows) == quoted(in_word)
+
+
+def test_bonuses_under_the_total_keep_their_heading():
+    draft = worksheet(*(f";{line};" for line in CLASSES), ";Điểm thưởng;", "1;Có sáng kiến;2")
+
+    assert (draft.perfect_total, draft.highest_total) == (10, 12)
+    assert "Loại" not in draft.covenant
+
+
 def test_a_rule_above_the_header_of_a_worksheet_is_quoted():
     lines = [f"{RULES[0]};;", *(";".join(row) for row in ROWS)]
 

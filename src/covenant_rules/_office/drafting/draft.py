@@ -178,7 +178,7 @@ def import_table(
     candidate, skipped = _find_candidate(grids, tables, columns, name)
     assign_units(candidate)
     carried = carry_rules(candidate) if rules else set()  # paragraphs that became the rules of rows
-    outside = [rule for rule in rules_outside(candidate.tables) if rule.text not in carried]
+    outside = [rule for rule in rules_outside(candidate) if rule.text not in carried]
 
     # Loading each criterion alone is slow, so it is done only if the whole covenant fails.
     try:
@@ -189,7 +189,7 @@ def import_table(
     # Point out what may hold further rules: other sentences about points, and pages that are only pictures.
     diagnostics = list(result.diagnostics)
     accounted_for = carried | {rule.text for rule in outside}
-    for text, location in mentions_of_points(candidate.tables).items():
+    for text, location in mentions_of_points(candidate).items():
         if text not in accounted_for:
             diagnostics.append(diagnostic(POINTS_MENTIONED, location, text=text))
     if picture_pages:

@@ -10,10 +10,9 @@ from attrs import frozen
 from covenant_rules._common.diagnostics import Span
 from covenant_rules._load.rule_text.plans import AGAINST_PLAN, PERCENT_OF_PLAN, TARGET
 from covenant_rules._load.rule_text.vocabulary import search_pattern
-from covenant_rules._load.scoring_tables.table import ScoringTable
 from covenant_rules._load.scoring_tables.words import Effect, says
 from covenant_rules._office.drafting.loose_caps import capped_effects
-from covenant_rules._office.drafting.selection import captions
+from covenant_rules._office.drafting.selection import Candidate, captions
 
 MIN_SENTENCE_WORDS = 5
 # `nộp chậm trừ 1 điểm` (a late report takes 1 point).
@@ -65,43 +64,52 @@ class OutsideRule:
     location: Span
 
 
-def rules_outside(tables: Sequence[ScoringTable]) -> Iterator[OutsideRule]:
-    """Yield each paragraph above or below *tables* that states a rule, once even if it stands between two of them."""
-    headings = [heading.text for heading in captions(tables) if heading is not None]
-    seen = set()
-    for table in tables:
-        for text in paragraphs_around(table):
-            if text in seen:
-                continue
-            seen.add(text)
-            effects = _effects(text)  # `nộp chậm trừ 1 điểm` (a late report takes 1 point)
-            # `Tổng điểm trừ không quá 5 điểm` (the penalties total at most 5 points)
-            is_cap = bool(capped_effects(text)) or (says("cap", text) and says("cap_of_all", text))
-            if text.endswith(tuple(headings)):
-                is_cap = False  # the outline reads the limit in the heading of a table
-            if effects or is_cap or _is_about_points(text):
-                yield OutsideRule(text, effects, table.grid.span(1, 1))
+def rules_outside(candidate: Candidate) -> Iterator[OutsideRule]:
+    """Yield each paragraph above or below a table that states a rule."""
+    headings = _headings(candidate)
+    for text, location in paragraphs_around(candidate).items():
+        effects = _effects(text)  # `nộp chậm trừ 1 điểm` (a late report takes 1 point)
+        # `Tổng điểm trừ không quá 5 điểm` (the penalties total at most 5 points)
+        is_cap = bool(capped_effects(text)) or (says("cap", text) and says("cap_of_all", text))
+        if text.endswith(headings):
+            is_cap = False  # the outline reads the limit in the heading of a table
+        if effects or is_cap or _is_about_points(text):
+            yield OutsideRule(text, effects, location)
 
 
-def mentions_of_points(tables: Sequence[ScoringTable]) -> dict[str, Span]:
-    """Return every sentence around *tables* that speaks of points, since no list of words finds all rules."""
-    headings = tuple(heading.text for heading in captions(tables) if heading is not None)
+def mentions_of_points(candidate: Candidate) -> dict[str, Span]:
+    """Return every sentence around a table that speaks of points, since no list of words finds all rules."""
+    headings = _headings(candidate)
     mentions: dict[str, Span] = {}
-    for table in tables:
-        for text in paragraphs_around(table):
-            is_short = len(text.split()) < MIN_SENTENCE_WORDS
-            is_heading = text.endswith(headings) and not text.endswith(".")
-            if text.isupper() or is_short or is_heading:
-                continue  # a title, and no sentence
-            # Phrases that state no rule, such as `thang điểm` (scale), are removed before looking for “points”.
-            if search_pattern(_POINTS, re.sub(_NO_RULE, "", text, flags=re.IGNORECASE)):
-                mentions.setdefault(text, table.grid.span(1, 1))
+    for text, location in paragraphs_around(candidate).items():
+        is_short = len(text.split()) < MIN_SENTENCE_WORDS
+        is_heading = text.endswith(headings) and not text.endswith(".")
+        if text.isupper() or is_short or is_heading:
+            continue  # a title, and no sentence
+        # Phrases that state no rule, such as `thang điểm` (scale), are removed before looking for “points”.
+        if search_pattern(_POINTS, re.sub(_NO_RULE, "", text, flags=re.IGNORECASE)):
+            mentions[text] = location
     return mentions
 
 
-def paragraphs_around(table: ScoringTable) -> list[str]:
-    """Return the paragraphs above a table, and then those under it."""
-    return [" ".join(text.split()) for text in (*table.preamble, *table.grid.below.splitlines())]
+def _headings(candidate: Candidate) -> tuple[str, ...]:
+    return tuple(heading.text for heading in captions(candidate.tables) if heading is not None)
+
+
+def paragraphs_around(candidate: Candidate) -> dict[str, Span]:
+    """Return the paragraphs above and under a table with their places; each once, even between two of its parts."""
+    paragraphs: dict[str, Span] = {}
+    for table in candidate.tables:
+        start = table.grid.span(1, 1)
+        lines = [(line, start) for line in table.preamble]
+        for note in candidate.notes:
+            if note.table is table:
+                location = table.grid.span(note.number, table.columns.text)
+                lines += [(line, location) for line in note.text.splitlines()]
+        lines += [(line, start) for line in table.grid.below.splitlines()]
+        for line, location in lines:
+            paragraphs.setdefault(" ".join(line.split()), location)
+    return paragraphs
 
 
 def _is_about_points(text: str) -> bool:

@@ -20,6 +20,7 @@ from covenant_rules._load.scoring_tables.rows import PrintedRow, points_in_title
 from covenant_rules._load.scoring_tables.table import ScoringTable
 from covenant_rules._load.scoring_tables.words import says, sign_of
 from covenant_rules._office.drafting.items import Item
+from covenant_rules._office.drafting.notes_below import notes_below
 from covenant_rules._office.drafting.regrouping import Regrouper
 from covenant_rules._office.drafting.row_items import items_of
 from covenant_rules._office.drafting.running_numbers import running_rows
@@ -35,12 +36,16 @@ _ADJUSTMENTS = {Hint.BONUS: "Điểm thưởng", Hint.PENALTY: "Điểm trừ"}
 
 @frozen(eq=False)
 class Candidate:
-    """One or several tables that read as one, with their rows by name and their outline."""
+    """One or several tables that read as one, with their rows by name and their outline.
+
+    The *notes* are rows that count as paragraphs under the table, and so are no *items*.
+    """
 
     tables: tuple[ScoringTable, ...]
     rows: dict[str, PrintedRow]
     items: tuple[Item, ...]
     outline: Outline
+    notes: tuple[PrintedRow, ...]
 
 
 def select_tables(
@@ -186,7 +191,10 @@ def _candidate(tables: Sequence[ScoringTable], regrouper: Regrouper) -> Candidat
     """
     location = tables[0].grid.span(1, 1)
     _check_size(tables, location)
-    rows = _named_rows(tables)
+    all_rows = _named_rows(tables)
+    by_name = dict(all_rows)
+    notes = tuple(by_name[note.row] for note in notes_below(items_of(all_rows)))
+    rows = [(name, row) for name, row in all_rows if row not in notes]
     items = items_of(rows)
     if len(items) > 2 * MAX_LINES:  # one row can give several items
         raise ReportError(diagnostic(TOO_MANY_ROWS, location, limit=MAX_LINES))
@@ -203,8 +211,8 @@ def _candidate(tables: Sequence[ScoringTable], regrouper: Regrouper) -> Candidat
                 item.is_running = item.row in running and item.is_numbered
             other = build_outline(fresh_items, regrouper)
             if other.is_proved and other.has_proof:
-                return Candidate(tuple(tables), dict(rows), tuple(fresh_items), other)
-    return Candidate(tuple(tables), dict(rows), tuple(items), outline)
+                return Candidate(tuple(tables), by_name, tuple(fresh_items), other, notes)
+    return Candidate(tuple(tables), by_name, tuple(items), outline, notes)
 
 
 def _check_size(tables: Sequence[ScoringTable], location: Span) -> None:

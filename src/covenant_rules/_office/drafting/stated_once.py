@@ -271,8 +271,8 @@ def _carry_from_outside(
     candidate: Candidate, criteria: Sequence[Item], closing_notes: Sequence[Item]
 ) -> set[str]:
     """Give *criteria* the rule of targets around the table or in its closing notes; return the paragraphs used."""
-    around = [text for table in candidate.tables for text in paragraphs_around(table)]
-    common_rule = rule_of_targets([*dict.fromkeys(around), *(note.text for note in closing_notes)])
+    around = paragraphs_around(candidate)
+    common_rule = rule_of_targets([*around, *(note.text for note in closing_notes)])
     rules = dict(_rules_by_table(candidate.tables, common_rule))
     used: set[str] = set()
     for criterion in criteria:
