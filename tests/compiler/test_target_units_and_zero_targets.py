@@ -182,6 +182,22 @@ def test_a_floor_does_not_hold_for_a_ceiling(route, better, expected):
     assert total((covenant, signed), rate=2) == expected
 
 
+@pytest.mark.parametrize("is_registered_apart", [False, True])
+def test_a_floor_does_not_hold_for_a_level(is_registered_apart):
+    slot = {"title": "Riêng", "points": 100, "registered": {"unfilled": "pending", "floors": {"target": 70}}}
+    grade = {"title": "Xếp hạng", "unit": "level", "names": ["Kém", "Khá", "Tốt"]}
+    covenant = covenant_of(slot, measures={"grade": grade})
+    line = {"penalty": "core.per_case", "with": {"each": 5}, "from": {"count": "registration.below_floor"}}
+    covenant["contents"][0]["criteria"].append({"id": "1.2", "title": "Đăng ký thấp", "points": 0, "lines": [line]})
+    terms = {"target": "registered" if is_registered_apart else "Tốt", "better": "higher"}
+    filling = {"title": "Xếp hạng", "rule": "core.target_met", "with": terms, "from": {"actual": "grade"}}
+    unit = {"unit": "a", "title": "A", "slots": {"1.1": filling}}
+    if is_registered_apart:
+        unit["targets"] = {"1.1": {"target": "Tốt"}}
+
+    assert total((covenant, {"covenant": "khoi", "units": [unit]}), grade="Tốt") == 100
+
+
 def test_a_ceiling_of_zero_recorded_by_0_6_needs_no_correction():
     verification = cr.verify((Path(__file__).parents[1] / "records/history/ceiling-of-zero.json").read_bytes())
     assert (verification.corrections, verification.standings["a"].total) == ((), 100)
