@@ -9,11 +9,12 @@ from attrs import evolve
 from covenant_rules._engine.compiled.bloc import Registration, days_away
 from covenant_rules._engine.compiled.calendar import days_of, days_of_year
 from covenant_rules._engine.compiled.covenant import Covenant
-from covenant_rules._engine.compiled.links import Attendance
+from covenant_rules._engine.compiled.links import Attendance, Extract
 from covenant_rules._engine.model.terms import ALWAYS, Dates
 from covenant_rules._engine.scoring.evidence import evidence_of
 from covenant_rules._engine.scoring.participation import Participation
 from covenant_rules._engine.scoring.standing import Standings
+from covenant_rules._load.links.meaning import is_earlier_year
 
 WHOLE_YEAR = Attendance(ALWAYS, away=(), ranked_in_periods=False)
 
@@ -44,12 +45,14 @@ def _times_missed(participation: Participation) -> list[Dates]:
     return times
 
 
-def with_attendance(
-    member: Registration, attendance: Attendance | None, covenant: Covenant
-) -> Registration:
-    """Return a unit that is taken from a source with the *attendance* that it has there."""
-    # The days of a unit that left in an earlier year say nothing about this one.
-    if attendance is None or not attendance.active.meets(days_of_year(covenant)):
+def with_attendance(member: Registration, extract: Extract, covenant: Covenant) -> Registration:
+    """Return a unit that is taken from a source with the attendance that it has in the *extract*."""
+    attendance = extract.attendance.get(member.unit)
+    if attendance is None:
+        return member
+    # A year that rates the results of an earlier one includes those who left then. A movement does not.
+    rates_earlier_year = is_earlier_year(extract, covenant) and not covenant.themed
+    if rates_earlier_year and not attendance.active.meets(days_of_year(covenant)):
         return member
     return evolve(
         member,
