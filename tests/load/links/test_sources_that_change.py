@@ -2,9 +2,11 @@
 
 import json
 from datetime import date
+from io import BytesIO
 
 import polars as pl
 import pytest
+from docx import Document
 from tests.support.staff_years import (
     FROM_JULY,
     QUARTERS,
@@ -137,6 +139,53 @@ def test_last_years_leave_says_nothing_about_this_year():
     new = linked(table, old, {}, takes_units=True, reports=rows("work", an=[80] * 4, chi=[90] * 4))
 
     assert ranks(new, "q3") == {"chi": 1, "an": 2}
+
+
+@pytest.mark.parametrize(
+    ("active", "marks"), [(FROM_JULY, [None, None, 97, 97]), (m.Dates(None, date(2026, 2, 28)), [97])]
+)
+@pytest.mark.parametrize("is_themed", [True, False])
+def test_a_short_year_waits_for_nobody_who_missed_all_of_it(active, marks, is_themed):
+    spring = m.Dates(date(2026, 3, 1), date(2026, 6, 30))
+    table = covenant([mark()], periods=(), year=spring, themed=is_themed)
+    source = bloc_with(person("chi", active=active), marks)
+    movement = linked(table, source, {}, takes_units=True, reports=[{"unit": "an", "work": 90}])
+
+    assert ranks(movement) == {"an": 1}
+
+
+def test_last_years_leaver_is_in_a_rating_of_that_year_but_in_no_new_movement():
+    source = bloc_with(person("chi", active=UNTIL_JUNE), [97, 97])
+    january = m.Dates(date(2027, 1, 1), date(2027, 1, 31))
+    rating = covenant([mark(step=0.01)], periods=(), year=january, edition="2027")
+    movement = covenant([mark()], periods=(), year=january, edition="2027", themed=True)
+
+    assert ranks(linked(rating, source, {"work": points_of()}, takes_units=True)) == {"chi": 1, "an": 2}
+    assert ranks(linked(movement, source, {}, takes_units=True, reports=[{"unit": "an", "work": 90}])) == {"an": 1}
+
+
+def test_a_unit_that_leaves_its_bloc_has_not_ended_in_the_province():
+    table = covenant([mark(step=0.01)], periods=(), year=YEAR)
+    prize = {"id": "hills", "title": "Prize of the hills", "when": [{"group": "hills"}], "quota": {"at_most": "none"}}
+    facts = {"groups": {"hills": ["an", "chi"]}}
+    awards = {"covenant": table.covenant, "compare": "rounded", "awards": [prize], "facts": facts}
+    source = bloc_with(person("chi", active=m.Dates(None, date(2026, 12, 31))), [97] * 4)
+
+    parts = cr.next_year(linked(table, source, {"work": points_of()}, takes_units=True, awards=awards))
+
+    assert parts["awards"]["facts"]["groups"] == {"hills": ["an", "chi"]}
+    assert "match" not in parts["links"]["sources"]["last-year"]
+
+
+def test_the_summary_of_a_provinces_quarter_tells_that_quarter():
+    """Chi leads the first quarter with 97; her year is (97 + 3 × 50) / 4 = 61.75."""
+    province = province_of(bloc_with(person("chi"), [97, 50, 50, 50]))
+
+    paper = cr.papers(cr.score(province, period="q1"), language="en")["tong-hop.docx"]
+
+    text = " ".join(Document(BytesIO(paper)).element.xpath("//w:t/text()"))
+    assert "97.00" in text
+    assert "61.75" not in text
 
 
 def year_of_sums(*more_criteria, cases=(1, 0), **spans):
