@@ -57,10 +57,8 @@ def quoted(draft):
 
 
 @pytest.mark.parametrize("cells", ["{};;", ";{};"])
-@pytest.mark.parametrize(
-    "notes", [CLASSES, CLASSES[1:], ["XẾP LOẠI", *CLASSES[1:]], [RULES[2], *CLASSES], [*CLASSES, RULES[3]]]
-)
-def test_words_under_the_total_of_a_worksheet_are_read_like_paragraphs_under_a_word_table(notes, cells):
+@pytest.mark.parametrize("notes", [CLASSES, CLASSES[1:], ["XẾP LOẠI", *CLASSES[1:]]])
+def test_classes_under_the_total_of_a_worksheet_are_read_like_paragraphs_under_a_word_table(notes, cells):
     in_rows = worksheet(*map(cells.format, notes))
     in_word = imported(below=notes)
 
@@ -75,6 +73,39 @@ def test_bonuses_under_the_total_keep_their_heading():
 
     assert (draft.perfect_total, draft.highest_total) == (10, 12)
     assert "Loại" not in draft.covenant
+
+
+@pytest.mark.parametrize(
+    "rows",
+    [
+        [";Tổng cộng;10", ";Điểm thưởng;", "1;Có sáng kiến;2", *(f";{line};" for line in CLASSES)],
+        [f";{line};" for line in CLASSES],
+        [";Tổng cộng;10", f"a);{CLASSES[1]};", f"b);{CLASSES[2]};", ";Tổng điểm tự chấm;"],
+    ],
+)
+def test_classes_are_no_wording_wherever_the_table_ends(rows):
+    lines = [*(";".join(row) for row in ROWS[:-1]), *rows]
+
+    assert "Loại" not in cr.import_table("\n".join(lines).encode()).covenant
+
+
+@pytest.mark.parametrize(
+    "rows",
+    [
+        ["Điểm liệt", "Bị khởi tố thì không xếp loại"],
+        ["Khuyến khích", "Sáng kiến: 2 điểm"],
+        ["Chỉ số từ 90 điểm trở lên: 2 điểm"],
+    ],
+)
+def test_other_words_under_the_total_stay_in_the_draft(rows):
+    assert rows[-1] in worksheet(*(f";{row};" for row in rows)).covenant
+
+
+def test_a_heading_after_a_subtotal_keeps_its_rows():
+    table = "TT;Nội dung;Điểm\n;Chuyên môn (10 điểm);\n1;Dự họp;4\n2;Báo cáo;6\n;Cộng;10\n"
+    table += ";Đoàn thể (5 điểm);\n1;Công đoàn;2\n2;Thanh niên;3"
+
+    assert cr.import_table(table.encode()).perfect_total == 15
 
 
 def test_a_rule_above_the_header_of_a_worksheet_is_quoted():

@@ -3,7 +3,7 @@
 Start at `draft.py`, which works in this order:
 
 1. `selection.py` chooses the *candidate*: the table, or run of tables, to import. `row_items.py` reads its rows,
-   and `notes_below.py` sets aside those under the total that are only paragraphs.
+   and `class_rows.py` sets aside those that only list the classes.
 2. `totals.py` builds the *outline*, the tree of those rows: by their numbers (`outline.py`), and then by their sums
    (`arithmetic.py`, `signs.py`, `regrouping.py`). The Vietnamese cues are in `_load/scoring_tables/words.py`.
 3. `stated_once.py` carries a rule to all of its rows, and `outside_text.py` finds the rules around the table.

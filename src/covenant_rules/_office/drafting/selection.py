@@ -19,8 +19,8 @@ from covenant_rules._load.scoring_tables.numbering import Label, split_label
 from covenant_rules._load.scoring_tables.rows import PrintedRow, points_in_title, printed_rows
 from covenant_rules._load.scoring_tables.table import ScoringTable
 from covenant_rules._load.scoring_tables.words import says, sign_of
+from covenant_rules._office.drafting.class_rows import class_rows
 from covenant_rules._office.drafting.items import Item
-from covenant_rules._office.drafting.notes_below import notes_below
 from covenant_rules._office.drafting.regrouping import Regrouper
 from covenant_rules._office.drafting.row_items import items_of
 from covenant_rules._office.drafting.running_numbers import running_rows
@@ -38,7 +38,7 @@ _ADJUSTMENTS = {Hint.BONUS: "Điểm thưởng", Hint.PENALTY: "Điểm trừ"}
 class Candidate:
     """One or several tables that read as one, with their rows by name and their outline.
 
-    The *notes* are rows that count as paragraphs under the table, and so are no *items*.
+    The *notes* are the rows that list classes. They count as paragraphs under the table, and so are no *items*.
     """
 
     tables: tuple[ScoringTable, ...]
@@ -193,7 +193,7 @@ def _candidate(tables: Sequence[ScoringTable], regrouper: Regrouper) -> Candidat
     _check_size(tables, location)
     all_rows = _named_rows(tables)
     by_name = dict(all_rows)
-    notes = tuple(by_name[note.row] for note in notes_below(items_of(all_rows)))
+    notes = tuple(by_name[note.row] for note in class_rows(items_of(all_rows)))
     rows = [(name, row) for name, row in all_rows if row not in notes]
     items = items_of(rows)
     if len(items) > 2 * MAX_LINES:  # one row can give several items
