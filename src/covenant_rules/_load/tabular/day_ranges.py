@@ -7,9 +7,14 @@ from __future__ import annotations
 
 import re
 
-# `26/3/2026` or `ngày 26 tháng 3 năm 2026`; the groups are the day in either form, the month and the year.
-_DAY = r"(?:(?:ngay )?\b(\d\d?)/|ngay\W*(\d*) ?thang )(\d\d?)\b((?:/| nam )\d+)?"
-_RANGE_OF_DAYS = re.compile(rf"{_DAY} ?(?:den(?: het)?|[–-]) ?{_DAY}")
+# `26/3/2026` or `ngày 26 tháng 3 năm 2026`
+_DAY = re.compile(r"((ngay )?\b\d\d?/|ngay\W*\d* ?thang )\d\d?\b((/| nam )\d+)?")
+# In a range, a day may also be `26.3.2026`, `26-3-2026` or `26 tháng 3`. The groups are day, month and year.
+_END_OF_RANGE = (
+    r"(?:ngay\W*|\b(?=\d))(\d{0,2})(?:/| ?thang |[.-](?=\d\d?[.-]\d{4}))(\d\d?)\b"
+    r"(?:(?:/| nam |[.-](?=\d{4}))(\d+))?"
+)
+_RANGE_OF_DAYS = re.compile(rf"{_END_OF_RANGE} ?(?:(?:den|toi)(?: het)?|[–—-]) ?{_END_OF_RANGE}")
 # A period may begin on this day of the month before it, or end on this day of the month after it.
 EARLIEST_START = 15
 _LATEST_END = 5
@@ -22,18 +27,18 @@ def days_as_months(title: str, length: int | None) -> str:
     ('ky: thang 3, thang 3', 'ky: thang 2, thang 3')
     """
     title = _RANGE_OF_DAYS.sub(lambda days: _months_of(days, length), title)
-    return re.sub(_DAY, "", title)  # a single day is that of a signature or a holiday
+    return _DAY.sub("", title)  # a single day is that of a signature or a holiday
 
 
 def _months_of(days: re.Match[str], length: int | None) -> str:
     """Return the first and the last month of a range, without one that a period of *length* months only touches."""
-    first_month = int(days[3])
-    last_month = int(days[7])
-    first_year = days[4] or ""
-    last_year = days[8] or ""
+    first_day = days[1]
+    first_month = int(days[2])
+    first_year = f"/{days[3]}" if days[3] else ""
+    last_day = days[4]
+    last_month = int(days[5])
+    last_year = f"/{days[6]}" if days[6] else ""
     is_one_month_too_long = (last_month - first_month) % 12 == length
-    first_day = days[1] or days[2]
-    last_day = days[5] or days[6]
     if is_one_month_too_long and first_day and last_day:
         starts_late = int(first_day) >= EARLIEST_START
         ends_early = int(last_day) <= _LATEST_END

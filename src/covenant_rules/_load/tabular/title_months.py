@@ -39,17 +39,14 @@ _ANNIVERSARY = re.compile(
     r"\b(chao mung|k[yi] niem)\b(?:(?!\btu ).)*?\b\d\d?(/| thang )\d\d?\b[\d/ –-]*"
 )
 _WORDS = "một,hai,ba,tư,năm,sáu,bảy,tám,chín,mười,mười một,mười hai"
-_NUMBERS = {word: number for number, word in enumerate(_WORDS.split(","), 1)} | {"giêng": 1}
+_NUMBERS = {word: number for number, word in enumerate(_WORDS.split(","), 1)}
+_NUMBERS |= {"giêng": 1, "bốn": 4, "chạp": 12}
 _SPELLINGS = _NUMBERS | {fold_for_search(word): number for word, number in _NUMBERS.items()}
-# The longest word is tried first. `Hàng tháng` is monthly, and in `tháng năm 2026` the month was left blank.
+# `Hàng tháng` is monthly, `tháng sau` next month, and in `tháng năm 2026` the month was left blank.
+# Without tones, `tháng tự chấm` (self-scored) and `thang ba mức` (a scale of three levels) look like months too.
 _IN_WORDS = re.compile(
-    rf"(?<!h[àằ]ng )tháng ({'|'.join(reversed(_NUMBERS))})\b(?!(?<=năm):? (\d|học|nay))"
-)
-# Without its tones, a month may be other words, as in `tháng tự chấm` (self-scored) or `tháng sau` (next month).
-# So it must stand before its year, a dash or `của` (of), or at the end.
-_IN_TONELESS_WORDS = re.compile(
-    rf"(?<!h[aàằ]ng )\bthang ({'|'.join(_SPELLINGS)})"
-    r"(?=\W*$|/\d|,? n[aă]m |(?<!n[aă]m) \d{4}| [–—(-]| c[uủ]a )"
+    rf"(?<!h[aàằ]ng )\b(?!tháng sau)(th[aá]ng) ({'|'.join(sorted(_SPELLINGS, key=len, reverse=True))})\b"
+    r"(?!(?<=n[aă]m):? (\d|h[oọ]c|nay)|(?<=tu) (cham|danh gia|nhan|ngay|\d\d?\b)| (m[uứ]c|b[aậ]c)\b)"
 )
 
 
@@ -82,8 +79,7 @@ def _words_on_own_time(line: str) -> str:
     """
     if len(line) > MAX_LABEL_LENGTH or names_own_date(line):
         return ""
-    in_numbers = _IN_WORDS.sub(lambda match: f"tháng {_NUMBERS[match[1]]}", line.lower())
-    in_numbers = _IN_TONELESS_WORDS.sub(lambda match: f"thang {_SPELLINGS[match[1]]}", in_numbers)
+    in_numbers = _IN_WORDS.sub(lambda match: f"{match[1]} {_SPELLINGS[match[2]]}", line.lower())
     words = _SOMETHING_ELSE.sub("", fold_for_search(without_scale(in_numbers)))
     words = _ANNIVERSARY.sub("", words)
     words = words.replace("tu dau nam den", "tu thang 1 den")  # from the start of the year to
