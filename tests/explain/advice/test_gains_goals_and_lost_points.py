@@ -98,6 +98,13 @@ def test_a_mark_is_not_advised_to_rise_just_enough_to_be_rounded_up(answer):
     assert (found[Wish.RISE].after, found[Wish.POINT].after) == (F("8.01"), 9)
 
 
+def test_an_index_in_points_is_advised_to_reach_its_very_target(answer):
+    index = "{title: {vi: Chỉ số, en: Index}, unit: points, low: 0, high: 1, decimals: 4}"
+    line = "award: core.target_met, with: {target: 0.7512, better: higher}, from: {actual: i}"
+    found = answer(one_criterion(line, measures={"i": index}), "a,final,i,0.7505,", "i")
+    assert found[Wish.RISE].after == F("0.7512")
+
+
 def test_fewer_cases_of_a_penalty_gain(answer):
     """4 late reports at 0.4 cost 1.6; one fewer gains 0.4, three fewer 1.2, which is the first full point."""
     award = "award: core.yes_no, with: {yes: 5, no: 0}, from: {met: y}"

@@ -137,6 +137,9 @@ class SharedFormulas:
         # What a rule takes as its `count` is advised in whole numbers.
         counted = (line.sources["count"].node for line in lines if "count" in line.sources)
         self.counts = {node.name for node in counted if isinstance(node, Symbol)}
+        # Points that a person gives are advised in hundredths.
+        graded = (line for line in lines if line.rule.id == "core.graded")
+        self.marks = {name for line in graded for name in line.measures}
 
         # The figures that the points depend on. Built-in ones, such as days late in registering, are in no report.
         needed = measures_needed_by(roots[POINTS_ROOT], self.covenant)

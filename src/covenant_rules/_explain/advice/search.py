@@ -100,7 +100,7 @@ class FigureSearch:
 
         Nor does anybody aim at 8.995 points, although a mark may have such decimals, and rounding makes them 9.
         """
-        if self.quantity.unit is Unit.POINTS and FINEST % self._grain == 0:
+        if measure in self.unit_values.formulas.marks and FINEST % self._grain == 0:
             return FINEST
         if self._grain != UNDECLARED_GRAIN:
             return self._grain
