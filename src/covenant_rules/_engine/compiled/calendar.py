@@ -14,6 +14,7 @@ from typing import NamedTuple
 from covenant_rules._common.memo import once_per_value
 from covenant_rules._engine.compiled.bloc import Bloc, Registration, days_away, periods_answered_for
 from covenant_rules._engine.compiled.covenant import Covenant, Criterion, Line
+from covenant_rules._engine.compiled.links import Attendance
 from covenant_rules._engine.compiled.posts import parts_of_other_posts
 from covenant_rules._engine.compiled.roster import roster_of
 from covenant_rules._engine.model.terms import ALWAYS, Dates
@@ -106,6 +107,15 @@ def merged_away(bloc: Bloc, periods: Sequence[str]) -> frozenset[str]:
     return frozenset(
         unit for unit in roster.absorbed if waiting.isdisjoint(roster.successors[unit])
     )
+
+
+def is_before_merger(covenant: Covenant, attendance: Attendance | None) -> bool:
+    """Say whether all that *covenant* scores is over before a source's unit with this *attendance* is merged."""
+    if attendance is None or not attendance.ends_in_merger:
+        return False
+    scored = [period for period in covenant.periods if period.weight]
+    end = days_of(scored[-1].valid, covenant).last if scored else covenant.year.last
+    return (end or date.max) <= (attendance.active.last or date.min)
 
 
 def _periods_after(periods: Sequence[str], covenant: Covenant) -> tuple[str | None, ...]:

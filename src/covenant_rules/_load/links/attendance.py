@@ -6,8 +6,8 @@ from itertools import groupby
 
 from attrs import evolve
 
-from covenant_rules._engine.compiled.bloc import Registration, days_away
-from covenant_rules._engine.compiled.calendar import days_of, days_of_year
+from covenant_rules._engine.compiled.bloc import Bloc, Registration, days_away
+from covenant_rules._engine.compiled.calendar import days_of, days_of_year, merged_away
 from covenant_rules._engine.compiled.covenant import Covenant
 from covenant_rules._engine.compiled.links import Attendance, Extract
 from covenant_rules._engine.model.terms import ALWAYS, Dates
@@ -22,15 +22,27 @@ WHOLE_YEAR = Attendance(ALWAYS, away=(), ranked_in_periods=False)
 def attendance_by_unit(standings: Standings) -> dict[str, Attendance]:
     """Return the attendance of each unit that came, left, was on leave, or is ranked only in its periods."""
     evidence = evidence_of(standings.bloc, standings.stage)
+    merged_later = _merged_during_year(standings.bloc)
     by_unit = {}
     for unit in standings.bloc.registrations:
         participation = evidence.of(unit.unit).participation
         # The source may itself have the unit from a further one, as a province has.
         away = dict.fromkeys((*_times_missed(participation), *days_away(unit)))
-        attendance = Attendance(participation.active, tuple(away), unit.ranked_in_periods)
+        attendance = Attendance(
+            participation.active, tuple(away), unit.ranked_in_periods, unit.unit in merged_later
+        )
         if attendance != WHOLE_YEAR:
             by_unit[unit.unit] = attendance
     return by_unit
+
+
+def _merged_during_year(bloc: Bloc) -> set[str]:
+    """Return the units that stand for themselves in some first periods, and are then merged, here or in a source."""
+    first_period = [period.id for period in bloc.covenant.periods[:1]]
+    units = set(merged_away(bloc, ()) - merged_away(bloc, first_period))
+    for extract in bloc.links.extracts.values():
+        units.update(unit for unit, there in extract.attendance.items() if there.ends_in_merger)
+    return units
 
 
 def _times_missed(participation: Participation) -> list[Dates]:
