@@ -25,6 +25,7 @@ from covenant_rules._engine.model.terms import REGISTERED
 from covenant_rules._engine.rules.indicators import TARGET
 from covenant_rules._engine.rules.ready import placeholders
 from covenant_rules._load.definition import definition
+from covenant_rules._load.ended_units import ended_units
 from covenant_rules._load.links.movements import ended_movements
 from covenant_rules._load.links.period_sums import term_of_sum
 from covenant_rules._load.links.structuring import LAST_YEAR, YEAR
@@ -63,6 +64,7 @@ def _left_behind(bloc: Bloc, new: Parts) -> dict[str, list[str]]:
     topics["ended_movements"] = sorted(ended_movements(bloc))
     old_units = {unit["unit"]: unit for unit in _units(old)}
     new_units = {unit["unit"]: unit for unit in _units(new)}
+    topics["unit"] += sorted(ended_units(bloc) - old_units.keys())  # those of a province's blocs
     for name, old_unit in old_units.items():
         # The unit has ended, and is not in the new year at all.
         if name not in new_units:
