@@ -164,24 +164,55 @@ def test_last_years_leaver_is_in_a_rating_of_that_year_but_in_no_new_movement():
     assert ranks(linked(movement, source, {}, takes_units=True, reports=[{"unit": "an", "work": 90}])) == {"an": 1}
 
 
-def test_a_unit_that_leaves_its_bloc_has_not_ended_in_the_province():
+def test_a_movement_that_is_over_before_a_merger_ranks_the_former_units():
+    units = [*people("an", "x"), person("z", merged_from=["x"], merged_in="q3")]
+    source = cr.load(covenant([mark()]), registrations=units, reports=rows("work", an=[95] * 4, x=[97, 97]))
+    table = covenant([mark()], periods=(), year=m.Dates(date(2026, 2, 1), date(2026, 4, 30)), themed=True)
+    reports = [{"unit": "an", "work": 60}, {"unit": "x", "work": 95}]
+    movement = linked(table, source, {}, takes_units=True, reports=reports, awards=awards_of())
+
+    assert ranks(movement) == {"x": 1, "an": 2}
+    assert classes(movement).keys() == {"x", "an"}
+
+
+@pytest.mark.parametrize(("merged_in", "first_quarter"), [("q3", {"x": "a", "an": "b"}), (None, {"an": "a"})])
+def test_an_unranked_unit_keeps_its_class_in_the_province_until_its_merger(merged_in, first_quarter):
+    former = person("x", ranked=False, because="Special", active=UNTIL_JUNE)
+    units = [person("an"), former, person("z", merged_from=["x"], merged_in=merged_in)]
+    reports = rows("work", an=[95] * 4, x=[97, 97], z=[None, None, 80, 80] if merged_in else [80] * 4)
+    by_points = awards_of(periods=[m.PeriodRules(ladder(quota=m.Quota("points", at_most=1)))])
+    source = cr.load(covenant([mark()]), registrations=units, reports=reports)
+    table = covenant([mark("share", step=0.01)])
+    province = linked(table, source, {"share": points_of(period="each")}, takes_units=True, awards=by_points)
+
+    assert {unit: name for unit, name in classes(province, "q1").items() if unit != "z"} == first_quarter
+    assert "x" not in classes(province)
+
+
+@pytest.mark.parametrize(("last_day", "goes_on"), [(date(2026, 12, 31), True), (date(2026, 11, 30), False)])
+def test_a_unit_that_leaves_its_bloc_with_the_year_has_not_ended_in_the_province(last_day, goes_on):
     table = covenant([mark(step=0.01)], periods=(), year=YEAR)
     prize = {"id": "hills", "title": "Prize of the hills", "when": [{"group": "hills"}], "quota": {"at_most": "none"}}
     facts = {"groups": {"hills": ["an", "chi"]}}
     awards = {"covenant": table.covenant, "compare": "rounded", "awards": [prize], "facts": facts}
-    source = bloc_with(person("chi", active=m.Dates(None, date(2026, 12, 31))), [97] * 4)
+    source = bloc_with(person("chi", active=m.Dates(None, last_day)), [97] * 4)
+    province = linked(table, source, {"work": points_of()}, takes_units=True, awards=awards)
 
-    parts = cr.next_year(linked(table, source, {"work": points_of()}, takes_units=True, awards=awards))
+    parts = cr.next_year(province)
 
-    assert parts["awards"]["facts"]["groups"] == {"hills": ["an", "chi"]}
-    assert "match" not in parts["links"]["sources"]["last-year"]
+    assert ("chi" in parts["awards"]["facts"]["groups"]["hills"]) == goes_on
+    assert ("match" not in parts["links"]["sources"]["last-year"]) == goes_on
+    assert any("chi" in line for line in review_lines(province, parts, "en")) != goes_on
 
 
-def test_the_summary_of_a_provinces_quarter_tells_that_quarter():
+@pytest.mark.parametrize("own_id", ["q1", "q2", "first"])
+def test_the_summary_of_a_provinces_quarter_tells_the_same_days(own_id):
     """Chi leads the first quarter with 97; her year is (97 + 3 × 50) / 4 = 61.75."""
-    province = province_of(bloc_with(person("chi"), [97, 50, 50, 50]))
+    periods = [m.Period(own_id, "First", valid=QUARTERS[0].valid), m.Period("rest", "Rest", valid=FROM_JULY)]
+    table = covenant([mark()], periods=periods)
+    province = linked(table, bloc_with(person("chi"), [97, 50, 50, 50]), {}, takes_units=True)
 
-    paper = cr.papers(cr.score(province, period="q1"), language="en")["tong-hop.docx"]
+    paper = cr.papers(cr.score(province, period=own_id), language="en")["tong-hop.docx"]
 
     text = " ".join(Document(BytesIO(paper)).element.xpath("//w:t/text()"))
     assert "97.00" in text
