@@ -16,6 +16,7 @@ from covenant_rules._common.semantics import undone
 from covenant_rules._common.unit_names import place_name, without_office
 from covenant_rules._compiler.documents.problems import PathKey, Problems
 from covenant_rules._engine.compiled.bloc import Registration
+from covenant_rules._engine.compiled.covenant import Covenant
 from covenant_rules._engine.compiled.links import Extract
 from covenant_rules._engine.model.links import Links, Source
 from covenant_rules._load.links.dated_match import undated
@@ -24,6 +25,8 @@ from covenant_rules._load.links.structuring import ALL_UNITS, THIS_YEAR
 OTHER_ID = "W484"
 OTHER_TITLE = "W485"
 LEFT_OVER = "W486"
+
+MERGER_IN_ITS_PERIODS = "link-merges-from-its-period"
 
 MAX_NAMED = 10
 
@@ -226,8 +229,15 @@ def succession(
     source = undated(source, here, there)
     is_this_year = source.path in THIS_YEAR
     # By merged unit here, and by each name in its `merged_from`, that unit's id there.
-    absorbed = _find_absorbed(registrations, {} if is_this_year else there)
-    absorbed_ids = [unit for ids_by_name in absorbed.values() for unit in ids_by_name.values()]
+    listed = _listed_formers(registrations, here)
+    absorbed = _find_absorbed(registrations, listed, source, {} if is_this_year else there)
+    absorbed_ids = [
+        id_there
+        for ids_by_name in absorbed.values()
+        for former, id_there in ids_by_name.items()
+        # A former unit that is still listed, under a new id, needs its title to find its own earlier self.
+        if former not in listed or former == id_there
+    ]
     # Pair the units of which `match` says nothing. A unit that was merged into another is not paired by its title.
     unmatched_here = {
         unit: title for unit, title in here.items() if unit not in source.match and not is_this_year
@@ -266,12 +276,40 @@ def ended_units(source: Source, here: Collection[str]) -> set[str]:
     return {name for name, names in source.match.items() if not names and name not in here}
 
 
+def merges_after(period: str | None, registration: Registration, covenant: Covenant) -> bool:
+    """Say whether a unit's `merged_in` is later than *period*, in which each unit then stands for itself."""
+    if registration.merged_in is None:
+        return False
+    periods = covenant.period_ids
+    return period in periods[: periods.index(registration.merged_in)]
+
+
+def merged_earlier(former: Registration, successor: Registration, covenant: Covenant) -> bool:
+    """Say whether *former* had itself taken in others before the period in which it went into *successor*."""
+    own_merger = former.merged_in or covenant.period_ids[0]
+    return bool(former.merged_from) and merges_after(own_merger, successor, covenant)
+
+
+def _listed_formers(registrations: Sequence[Registration], here: Titles) -> Titles:
+    """Return the titles of the former units that stay registered, since their merger names a period."""
+    if undone(MERGER_IN_ITS_PERIODS):
+        return {}
+    return {
+        former: here[former]
+        for registration in registrations
+        if registration.merged_in is not None
+        for former in registration.merged_from
+        if former in here
+    }
+
+
 def _find_absorbed(
-    registrations: Sequence[Registration], there: Titles
+    registrations: Sequence[Registration], listed: Titles, source: Source, there: Titles
 ) -> dict[str, dict[str, str]]:
     """Return by merged unit the ids that the units in its `merged_from` have *there*, as far as they are found.
 
     For `merged_from: [an-binh]` it may be `{"tan-phu": {"an-binh": "7"}}`.
+    The *listed* ones are found like any unit here: as the *source*'s `match` says, or by their id and title.
     """
     titles = {
         former: registration.former_names.get(former, Text.same(former))
@@ -280,7 +318,11 @@ def _find_absorbed(
     }
     if not titles:
         return {}
-    pairs = dict(pair_by_id_and_title(titles, there).pairs)
+    pairs = dict(pair_by_id_and_title({**titles, **listed}, there).pairs)
+    for former in listed:
+        matched = source.match.get(former, ())
+        if len(matched) == 1 and matched[0] in there:
+            pairs[former] = matched[0]
     if not undone("linked-by-title"):
         # A unit that only the reports named has its name as its id there, such as `Xã An Bình`. The command
         # `next-year` has since made the id `xa-an-binh` of it, which `merged_from` may use.
