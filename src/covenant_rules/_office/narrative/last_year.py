@@ -71,7 +71,12 @@ class LastYear:
     @cached_property
     def _partners(self) -> dict[int, dict[str, str]]:
         """Last year's id of each measure, in each bloc that a predecessor was in."""
-        formers = (former for members in self.predecessors.values() for former in members)
+        formers = (
+            former
+            for by_period in self.predecessors.values()
+            for members in by_period.values()
+            for former in members
+        )
         covenants = {former.bloc: former.standings.covenant for former in formers}
         return {
             bloc: pair_measures(self.standings.covenant, old) for bloc, old in covenants.items()
@@ -87,9 +92,9 @@ class LastYear:
         """
         baseline = self._reported_baseline(unit, measure)
         declared = measure_of(self.standings, unit, measure.name)
-        if baseline is not None or declared is None or unit not in self.predecessors:
+        predecessors = self.predecessors.get(unit, {}).get(period)
+        if baseline is not None or declared is None or predecessors is None:
             return baseline
-        predecessors = self.predecessors[unit]
         # A merged unit's value is the sum over its former units, which makes no sense for means or ranks.
         adds_up = pooling_of(declared) is Pooling.SUM and (in_rate or not may_be_rank(declared))
         if len(predecessors) > 1 and not adds_up:

@@ -2,6 +2,7 @@
 
 A unit may have had another id or bloc last year.
 `same` maps each member of this year to the member of last year that is the same unit.
+In either year, each unit stands for itself before the period `merged_in`, and the merged unit for all from then on.
 """
 
 from __future__ import annotations
@@ -9,15 +10,21 @@ from __future__ import annotations
 from collections import Counter, defaultdict
 from collections.abc import Mapping, Sequence
 
-from attrs import field, frozen
+from attrs import evolve, field, frozen
 
 from covenant_rules._common.language import Text
 from covenant_rules._common.names import name_key
 from covenant_rules._engine.compiled.bloc import Registration
+from covenant_rules._engine.compiled.calendar import is_there
 from covenant_rules._engine.compiled.roster import WHOLE_SHARE
 from covenant_rules._engine.scoring.evidence import evidence_of
 from covenant_rules._engine.scoring.standing import Standings
-from covenant_rules._load.links.succession import ids_with_agreeing_titles, pair_by_id_and_title
+from covenant_rules._load.links.succession import (
+    ids_with_agreeing_titles,
+    merged_earlier,
+    merges_after,
+    pair_by_id_and_title,
+)
 
 
 @frozen
@@ -38,8 +45,25 @@ class Member:
         """Its title, as titles are compared."""
         return name_key(self.registration.title.vi)
 
+    @property
+    def took_all_whole(self) -> bool:
+        """Whether it took over each of its former units in full, and not only a share."""
+        return all(share == WHOLE_SHARE for share in self.registration.shares.values())
 
-Predecessors = Mapping[str, Sequence[Member]]  # by this year's unit
+    def merges_after(self, period: str | None) -> bool:
+        """Say whether it takes in its former units only after *period*."""
+        return merges_after(period, self.registration, self.standings.covenant)
+
+    def is_absent(self, period: str | None) -> bool:
+        """Say whether its year has this *period*, and it did not exist then."""
+        covenant = self.standings.covenant
+        if period is None or period not in covenant.period_ids:
+            return False
+        return not is_there(covenant, self.registration, [period])
+
+
+# By this year's unit, and then by period.
+Predecessors = Mapping[str, Mapping[str | None, Sequence[Member]]]
 TwoYears = tuple[Standings, Standings | None]
 
 
@@ -60,23 +84,45 @@ def former_ids(standings: Standings, previous: Standings) -> dict[str, str]:
 
 
 def predecessors_of(blocs: Sequence[TwoYears]) -> list[Predecessors]:
-    """Return the predecessors of the units, for each of *blocs*.
+    """Return the predecessors of the units in each period, for each of *blocs*.
 
     A unit has none if one of them is not found or was divided, since its figures would not be comparable.
     """
     now, before, same = _members(blocs)
     mergers = _Mergers(_with_moves(same, now, before), before)
-    origins_of = {member: mergers.origins_of(member) for member in now}
-    # A former unit that several units claim was divided among them.
-    successor_counts = Counter(origin for origins in origins_of.values() for origin in origins)
-    predecessors: list[dict[str, list[Member]]] = [{} for _ in blocs]
-    for member, origins in origins_of.items():
-        only_its_own = [old for old in origins if old is not None and successor_counts[old] == 1]
-        # A registration may also say itself that it took over only a share of a former unit.
-        took_all_whole = all(share == WHOLE_SHARE for share in member.registration.shares.values())
-        if origins and len(only_its_own) == len(origins) and took_all_whole:
-            predecessors[member.bloc][member.unit] = only_its_own
+    predecessors: list[dict[str, dict[str | None, list[Member]]]] = [{} for _ in blocs]
+    periods = dict.fromkeys(period for year, _ in blocs for period in year.covenant.period_ids)
+    for period in periods:
+        present = [member for member in now if not member.is_absent(period)]
+        origins_of = {member: mergers.origins_in(period, member) for member in present}
+        # A former unit that several units claim was divided among them.
+        claims = Counter(origin for origins in origins_of.values() for origin in origins)
+        for member, origins in origins_of.items():
+            only_its_own = [old for old in origins if old is not None and claims[old] == 1]
+            if origins and len(only_its_own) == len(origins):
+                predecessors[member.bloc].setdefault(member.unit, {})[period] = only_its_own
     return list(predecessors)
+
+
+def _parts_in(period: str | None, old: Member) -> list[Member | None]:
+    """Return the units that made up last year's member *old* in *period*. None is a mere share of one.
+
+    If A took in B in July, its first quarter is that of A and B.
+    """
+    if not old.merges_after(period):
+        return [old]
+    parts: list[Member | None] = [] if old.is_absent(period) else [old]
+    for name in old.registration.merged_from:
+        former = evolve(old, unit=name)
+        parts += _parts_in(period, former) if _merged_earlier(former, old) else [former]
+    if not old.took_all_whole:
+        parts.append(None)
+    return parts
+
+
+def _merged_earlier(former: Member, successor: Member) -> bool:
+    """Say whether *former* had itself taken in others that year, before it was merged into *successor*."""
+    return merged_earlier(former.registration, successor.registration, successor.standings.covenant)
 
 
 def _members(blocs: Sequence[TwoYears]) -> tuple[list[Member], list[Member], dict[Member, Member]]:
@@ -137,19 +183,40 @@ class _Mergers:
         for member in before:
             self._by_id[member.unit].append(member)
 
-    def origins_of(self, member: Member) -> list[Member | None]:
-        """Return what *member* was last year: itself, and the units merged into it since. None is one not found."""
+    def origins_in(self, period: str | None, member: Member) -> list[Member | None]:
+        """Return the units that made up *member* in last year's *period*. None is one not found, or a share of one."""
+        stands_for_itself = member.merges_after(period)
+        origins = [self._same.get(member)] if stands_for_itself else self._origins_of(member)
+        parts: list[Member | None] = []
+        for origin in origins:
+            parts += [None] if origin is None else _parts_in(period, origin)
+        return list(dict.fromkeys(parts))
+
+    def _origins_of(self, member: Member) -> list[Member | None]:
+        """Return what *member* was at the end of last year: itself, and the units merged into it since."""
         origins: list[Member | None] = []
-        merged_earlier: Sequence[str] = ()
+        merged_last_year: Sequence[str] = ()
         if member in self._same:
             origins.append(self._same[member])
-            merged_earlier = self._same[member].registration.merged_from
-        # A merger that last year's registration lists already is inside that year's figures.
-        formers = member.registration.merged_from
-        origins += [
-            self._find(former, member) for former in formers if former not in merged_earlier
-        ]
-        return list(dict.fromkeys(origins))
+            merged_last_year = self._same[member].registration.merged_from
+        for former in member.registration.merged_from:
+            # A merger that last year's registration lists already is inside that year's figures.
+            if former not in merged_last_year:
+                origins += self._origins_of_former(former, member)
+        if not member.took_all_whole:
+            origins.append(None)
+        return origins
+
+    def _origins_of_former(self, name: str, successor: Member) -> list[Member | None]:
+        """Return what the unit that `merged_from` calls *name* was at the end of last year."""
+        # A merger after the first period leaves its former units registered, and so they are paired like any other.
+        if successor.merges_after(successor.standings.covenant.period_ids[0]):
+            former = evolve(successor, unit=name)
+            if _merged_earlier(former, successor):
+                return self._origins_of(former)
+            if former in self._same:
+                return [self._same[former]]
+        return [self._find(name, successor)]
 
     def _find(self, former: str, successor: Member) -> Member | None:
         """Return last year's member that `merged_from` calls *former*; None unless exactly one fits.
