@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from datetime import date
 from itertools import groupby
 
 from attrs import evolve
@@ -28,12 +29,25 @@ def attendance_by_unit(standings: Standings) -> dict[str, Attendance]:
         participation = evidence.of(unit.unit).participation
         # The source may itself have the unit from a further one, as a province has.
         away = dict.fromkeys((*_times_missed(participation), *days_away(unit)))
-        attendance = Attendance(
-            participation.active, tuple(away), unit.ranked_in_periods, unit.unit in merged_later
-        )
+        active = _days_within_year(participation.active, standings.covenant)
+        ends_in_merger = unit.unit in merged_later
+        attendance = Attendance(active, tuple(away), unit.ranked_in_periods, ends_in_merger)
         if attendance != WHOLE_YEAR:
             by_unit[unit.unit] = attendance
     return by_unit
+
+
+def _days_within_year(active: Dates, covenant: Covenant) -> Dates:
+    """Return *active* without a first or a last day that takes nothing from the year of *covenant*.
+
+    A unit that leaves its bloc with the year may go on in another, so it has not ended in the province.
+    """
+    year = days_of_year(covenant)
+    is_there_at_start = year.first and (active.first or date.min) <= year.first
+    is_there_at_end = year.last and (active.last or date.max) >= year.last
+    return Dates(
+        None if is_there_at_start else active.first, None if is_there_at_end else active.last
+    )
 
 
 def _merged_during_year(bloc: Bloc) -> set[str]:
