@@ -154,6 +154,25 @@ def test_a_short_year_waits_for_nobody_who_missed_all_of_it(active, marks, is_th
     assert ranks(movement) == {"an": 1}
 
 
+@pytest.mark.parametrize(("last_month", "ranked"), [(6, {"an": 1}), (7, {"an": 1, "chi": 2})])
+def test_leave_for_all_of_a_movement_gives_no_zero(last_month, ranked):
+    days = m.Dates(date(2026, 4, 1), date(2026, last_month, 30))
+    table = covenant([mark()], periods=(), year=days, themed=True, when_missing="zero")
+    source = bloc_with(person("chi"), [97, None, 97, 97], leave("chi", "q2"))
+    reports = [{"unit": "an", "work": 90}]
+
+    assert ranks(linked(table, source, {}, takes_units=True, reports=reports)) == ranked
+
+
+@pytest.mark.parametrize("active", [m.Dates(date(2020, 1, 1)), m.Dates(None, date(2026, 12, 31))])
+def test_days_that_cover_the_blocs_year_need_no_dates_in_the_province(active):
+    undated = [m.Period(each.id, each.title) for each in QUARTERS]
+    province = province_of(bloc_with(person("chi", active=active), [97] * 4), periods=undated)
+
+    assert ranks(province) == {"chi": 1, "an": 2}
+    assert cr.score(province)["chi"].left_on is None
+
+
 def test_last_years_leaver_is_in_a_rating_of_that_year_but_in_no_new_movement():
     source = bloc_with(person("chi", active=UNTIL_JUNE), [97, 97])
     january = m.Dates(date(2027, 1, 1), date(2027, 1, 31))

@@ -84,6 +84,13 @@ def periods_away(covenant: Covenant, registration: Registration) -> frozenset[st
     )
 
 
+def is_away_throughout(covenant: Covenant, registration: Registration) -> bool:
+    """Say whether a unit that is taken from a source was away there for all of a year without periods."""
+    if covenant.periods or covenant.year == ALWAYS:
+        return False
+    return any(_lies_within(covenant.year, absence) for absence in days_away(registration))
+
+
 def _lies_within(inner: Dates, outer: Dates) -> bool:
     begins_within = (inner.first or date.min) >= (outer.first or date.min)
     ends_within = (inner.last or date.max) <= (outer.last or date.max)
