@@ -136,6 +136,22 @@ def test_a_figure_that_the_form_asks_for_gets_no_warning(asked_by, units):
     assert ("W584" in {warning.code for warning in warnings}) == (asked_by == "nothing")
 
 
+@pytest.mark.parametrize("units", [None, [m.Registration("lan", "Lan")]])
+@pytest.mark.parametrize(("asked", "key", "codes"), [("overdue", "overdue@q1", []), ("late", "late@q3", ["E584"])])
+def test_a_figure_that_a_condition_asks_for_ahead_of_its_penalty_is_no_stray(units, asked, key, codes):
+    covenant = table(mark("work", 100), cases("late", 2, OLD), cases("overdue", 5, NEW))
+    few = [{"measure": {"of": asked, "over": "sum", "is": "<= 2"}}]
+    classes = [
+        {"id": "a", "title": "A", "points": ">= 90", "when": few, "otherwise": "next"},
+        {"id": "b", "title": "B", "points": "< 90"},
+    ]
+    awards = {"covenant": "covenant", "compare": "rounded", "vetoed": "none", "classes": classes}
+
+    problems = cr.check(covenant, registrations=units, awards=awards, reports=[{"unit": "lan", "work@q1": 95, key: 1}])
+
+    assert [problem.code for problem in problems if problem.severity == "error"] == codes
+
+
 def test_a_figure_that_breaks_ties_hides_no_warning_on_another():
     ranking = m.Ranking("dense", "rounded", "shared", [{"lowest": "late"}])
     covenant = table(mark("work", 100), cases("late", 2, NEW), cases("smoking", 1, NEW), ranking=ranking)
