@@ -156,6 +156,21 @@ def test_a_blank_that_earned_no_points_hides_no_case():
     assert total(linked(table(), quarters, summing(), [MINH], match={"minh": ["lan", "minh"]}), "minh") == (0, 30 - 6)
 
 
+@pytest.mark.parametrize(
+    "third_quarter",
+    [[], [*late_in(q3=1), {"unit": "lan", "invalid:late@q3": "yes", "note": "No proof"}]],
+    ids=["blank", "rejected"],
+)
+def test_a_default_is_for_those_who_worked_in_no_period_and_hides_no_case(third_quarter):
+    leaver = m.Registration("ha", "Hà", active=m.Dates(last=date(2026, 3, 31)))
+    rows = [*late_in(q1=0, q2=4, q4=4), *third_quarter, *late_in("minh", q1=1, q2=1, q3=1, q4=1), *late_in("ha", q1=5)]
+    quarters = source(rows, table(QUARTERS, when_missing="zero", when_invalid="zero"), [LAN, MINH, leaver])
+    link = m.Link(from_="s", take="figure", of="late", period="q2..q4", over="sum", default=0)
+    year = linked(table(), quarters, {"late": link}, [LAN, MINH, m.Registration("ha", "Hà")])
+
+    assert [total(year, unit) for unit in ("lan", "minh", "ha")] == [(0, 30 - 2 * 8), 30 - 2 * 3, 30]
+
+
 @pytest.mark.parametrize("merged_in", [None, "q3"])
 def test_a_merged_unit_counts_each_case_of_its_former_units_once(merged_in):
     formers = [m.Registration(name, name.title()) for name in ("x", "y")] if merged_in else []

@@ -58,6 +58,7 @@ IN_SOURCES = {
     "appraisers-are-no-units",
     "scores-go-to-the-criterion-that-applies",
     "unit-keeps-its-days",
+    "default-hides-no-case",
 }
 
 

@@ -11,6 +11,7 @@ from covenant_rules._engine.awards.facts import NO
 from covenant_rules._engine.awards.numbers import figures_by_period
 from covenant_rules._engine.compiled.bloc import BUILT_IN_MEASURES, Bloc, tie_and_award_figures
 from covenant_rules._engine.compiled.covenant import Covenant, Effect
+from covenant_rules._engine.compiled.links import column_key
 from covenant_rules._engine.compiled.switches import id_at_period
 from covenant_rules._engine.formula.interval import Interval
 from covenant_rules._engine.formula.quantity import Measure, Unit
@@ -23,7 +24,7 @@ from covenant_rules._engine.scoring.periods import Term
 from covenant_rules._engine.scoring.replayed_conditions import periods_left_out
 from covenant_rules._engine.scoring.standing import Standings
 from covenant_rules._load.links.awaited import is_awaited
-from covenant_rules._load.links.structuring import links_of
+from covenant_rules._load.links.structuring import THIS_YEAR, links_of
 
 MISFITTING_KEY = "E460"
 
@@ -78,13 +79,27 @@ def may_add_units(link: Link, shape: Links) -> bool:
     return len(link.from_) > 1 or any(shape.sources[source].match for source in link.from_)
 
 
+def default_would_hide_cases(link: Link, shape: Links, source: str) -> bool:
+    """Say whether a unit of *source* without the sum that *link* takes would get a `default` in place of its cases."""
+    # Within one year, no unit takes its own sum: the default is for those without staff.
+    if shape.sources[source].path in THIS_YEAR or undone("default-hides-no-case"):
+        return False
+    # Links that take the same sum share its column.
+    return any(
+        other.default is not None and column_key(other) == column_key(link)
+        for _, other in links_of(shape)
+        if source in other.from_
+    )
+
+
 def sums_by_unit(
-    standings: Standings, measure: Measure, term: Term, *, is_combined: bool
+    standings: Standings, measure: Measure, term: Term, *, is_combined: bool, has_default: bool
 ) -> dict[str, Interval]:
     """Return each unit's sum of *measure* over those periods of *term* that count for it.
 
     A unit has no sum if none counts, or if one was scored without a figure that could hide a case. Where the sums of
-    several units are added (*is_combined*), that figure is awaited instead, since the unit would be left out.
+    several units are added (*is_combined*), that figure is awaited instead, since the unit would be left out. So it
+    is where the link *has_default*, which would stand for the cases of all the other periods too.
 
     Raises:
         SpecError: the figures of *measure* cannot be added.
@@ -97,7 +112,14 @@ def sums_by_unit(
     for result in standings:
         evidence = bloc_evidence.of(result.unit)
         addends = [
-            _addend(measure.id, period, figure, evidence, is_combined=is_combined)
+            _addend(
+                measure.id,
+                period,
+                figure,
+                evidence,
+                is_combined=is_combined,
+                has_default=has_default,
+            )
             for period, figure in figures_by_period(measure.id, evidence).items()
             if period in term.periods
         ]
@@ -108,7 +130,13 @@ def sums_by_unit(
 
 
 def _addend(
-    measure: str, period: str | None, figure: Interval, evidence: UnitEvidence, *, is_combined: bool
+    measure: str,
+    period: str | None,
+    figure: Interval,
+    evidence: UnitEvidence,
+    *,
+    is_combined: bool,
+    has_default: bool,
 ) -> Interval | None:
     """Return what the *figure* of one period adds to a sum; None if it is lacking for good."""
     if undone(NAMED_FIGURE):
@@ -126,4 +154,4 @@ def _addend(
     if all(line.effect is not Effect.AWARD and line.when_missing is Unknown.ZERO for line in lines):
         return NO
     is_open = is_combined and is_awaited(measure, period, evidence, is_combined=True)
-    return figure if is_open else None
+    return figure if is_open or has_default else None
