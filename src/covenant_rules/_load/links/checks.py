@@ -3,9 +3,11 @@
 from __future__ import annotations
 
 from collections.abc import Iterator
+from contextlib import suppress
 
 from attrs import evolve
 
+from covenant_rules._common.diagnostics import CovenantError
 from covenant_rules._common.language import word
 from covenant_rules._common.stages import FINAL
 from covenant_rules._compiler.documents.problems import PathKey, Problems
@@ -14,8 +16,20 @@ from covenant_rules._engine.model.conditions import Marked
 from covenant_rules._engine.model.links import Link, Links, Over, Take
 from covenant_rules._engine.model.policy import Policy, conditions_of, with_terms
 from covenant_rules._engine.scoring.evidence import evidence_of
-from covenant_rules._load.links.extraction import DECISIONS, periods_covered
-from covenant_rules._load.links.structuring import EACH_PERIOD, links_of, named_sources, own_links
+from covenant_rules._load.links.extraction import DECISIONS, measure_named, periods_covered
+from covenant_rules._load.links.period_sums import (
+    check_combined_periods,
+    combines_figures,
+    periods_unasked,
+    summed_term,
+)
+from covenant_rules._load.links.structuring import (
+    EACH_PERIOD,
+    THIS_YEAR,
+    links_of,
+    named_sources,
+    own_links,
+)
 from covenant_rules._load.reports.computed_values import check_computed_values
 
 UNKNOWN_SOURCE = "E450"
@@ -140,6 +154,41 @@ def check_waiting_terms(bloc: Bloc, own: Links, problems: Problems) -> None:
         taken = covenant.period_ids.index(periods_covered(link, covenant, link.from_[0])[-1])
         if link.take in DECISIONS or taken > covenant.period_ids.index(first.periods[-1]):
             problems.add(WAITS_FOR_THE_YEAR, ("figures", name), key=True, period=first.title)
+
+
+def check_single_periods(bloc: Bloc, shape: Links, problems: Problems) -> None:
+    """Refuse each link whose `over` would wait for the figures of a period in which its source asks for none.
+
+    A sum over several periods is checked where it is added up.
+    """
+    for path, link in links_of(shape):
+        if not combines_figures(link):
+            continue
+        for name in link.from_:
+            is_own = shape.sources[name].path in THIS_YEAR
+            if not is_own and name not in bloc.links.standings:
+                continue  # a record holds only what it took
+            source = bloc if is_own else bloc.links.standings[name].bloc
+            with suppress(CovenantError):  # an unknown name is reported with its column
+                if summed_term(link, source.covenant):
+                    continue
+                measure = measure_named(link.of[0].partition("@")[0], source.covenant, name)
+                if link.period == EACH_PERIOD:
+                    periods = _periods_needing(str(path[-1]), bloc)
+                else:
+                    periods = list(periods_covered(link, source.covenant, name))
+                check_combined_periods(measure.id, periods, source, (*path, "period"), problems)
+
+
+def _periods_needing(key: str, bloc: Bloc) -> list[str | None]:
+    """Return the periods in which *bloc* needs the figure that is linked under *key*, such as `late` or `late@q1`."""
+    measure, _, filled = key.partition("@")
+    unasked = periods_unasked(measure, bloc)
+    return [
+        period.id
+        for period in bloc.covenant.periods
+        if period.weight and period.id not in unasked and filled in ("", period.id)
+    ]
 
 
 def check_groups(bloc: Bloc, problems: Problems) -> None:

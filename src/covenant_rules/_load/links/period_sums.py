@@ -2,6 +2,8 @@
 
 from __future__ import annotations
 
+from collections.abc import Iterable
+
 from covenant_rules._common.diagnostics import ReportError, SpecError, diagnostic
 from covenant_rules._common.language import word
 from covenant_rules._common.semantics import NAMED_FIGURE, undone
@@ -53,18 +55,21 @@ def term_of_sum(link: Link, covenant: Covenant) -> Term | None:
         return None
 
 
-def takes_sums(shape: Links, source: str) -> bool:
-    """Say whether some link may add a figure of *source* up over periods."""
-    links = (link for _, link in links_of(shape) if source in link.from_)
-    return any(link.take is Take.FIGURE and link.over is Over.SUM and link.period for link in links)
+def combines_figures(link: Link) -> bool:
+    """Say whether *link* has `over` and takes a figure of some periods, so that it waits for everybody's."""
+    return (
+        link.take is Take.FIGURE
+        and link.over is not None
+        and bool(link.period or "@" in link.of[0])
+    )
 
 
-def check_summed_periods(
-    measure: str, term: Term, source: Bloc, path: PathKey, problems: Problems
+def check_combined_periods(
+    measure: str, periods: Iterable[str | None], source: Bloc, path: PathKey, problems: Problems
 ) -> None:
-    """Refuse a sum over periods in which *source* does not ask for its figure."""
-    periods = periods_unasked(measure, source).intersection(term.periods)
-    check_asked(measure, source.covenant, periods, path, problems)
+    """Refuse to combine the figures of *periods* in which *source* does not ask for them."""
+    unasked = periods_unasked(measure, source).intersection(periods)
+    check_asked(measure, source.covenant, unasked, path, problems)
 
 
 def periods_unasked(measure: str, source: Bloc) -> frozenset[str]:
