@@ -15,17 +15,19 @@ from attrs import frozen
 from covenant_rules._common.diagnostics import Diagnostic, diagnostic, errors_among
 from covenant_rules._common.language import Text
 from covenant_rules._compiler.covenant.scope import LineScope
-from covenant_rules._compiler.covenant.tables import COVERS_PART_OF_YEAR
+from covenant_rules._compiler.covenant.tables import COVERS_PART_OF_YEAR, NOT_ASKED, is_mark
 from covenant_rules._compiler.documents.in_memory import Given
 from covenant_rules._compiler.documents.problems import Problems
 from covenant_rules._compiler.policy.builder import compile_policy
 from covenant_rules._compiler.policy.ready import expand_awards
-from covenant_rules._engine.compiled.bloc import Bloc
+from covenant_rules._engine.compiled.bloc import Bloc, tie_and_award_figures
 from covenant_rules._engine.compiled.covenant import Covenant
 from covenant_rules._engine.model.policy import ClassedTerm
 from covenant_rules._engine.model.terms import ALWAYS
 from covenant_rules._engine.rules.registry import Registry
+from covenant_rules._engine.scoring.participation import periods_unread
 from covenant_rules._engine.scoring.periods import Term, kind_of_term, terms_of
+from covenant_rules._load.next_table import measure_names
 from covenant_rules._load.next_values import Values
 from covenant_rules._load.year_files import AWARDS
 from covenant_rules._load.year_parts import read_document
@@ -55,11 +57,11 @@ def with_last_rules(awards: Values, bloc: Bloc, warnings: list[Diagnostic]) -> V
     """Return next year's *awards*, in which the last rules of the periods of *bloc* replace the earlier ones.
 
     All stay as they are if the result would not load, as where a condition names a month that would lose its classes.
-    Either outcome is added to *warnings*.
+    Either outcome is added to *warnings*, and so is a test of a mark that next year lacks.
     """
-    if bloc.awards is None or not bloc.awards.terms:
+    if bloc.awards is None:
         return awards
-    old = _series_of(awards["periods"], bloc.awards.terms)
+    old = _series_of(awards.get("periods", ()), bloc.awards.terms)
     new = _with_last_series_spread(old, bloc.covenant)
     spread = [series for series in new if series not in old]
     if spread:
@@ -69,9 +71,24 @@ def with_last_rules(awards: Values, bloc: Bloc, warnings: list[Diagnostic]) -> V
             return awards
         awards = changed
     warnings.extend(_spread_warning(series, old) for series in spread)
-    if any(_may_be_repealed(series, new, bloc.covenant) for series in new):
+    keeps_earlier_rules = any(_may_be_repealed(series, new, bloc.covenant) for series in new)
+    if keeps_earlier_rules or _tests_ended_mark(awards, bloc):
         warnings.append(diagnostic(RULES_KEPT))
     return awards
+
+
+def _tests_ended_mark(awards: Values, bloc: Bloc) -> bool:
+    """Say whether the written *awards* still test the mark of a criterion that has ended, as with `work@q1`.
+
+    Such a test stays, and the new year is refused until it is corrected. Without it, that period would go untested.
+    """
+    covenant = bloc.covenant
+    tested = {name.partition("@")[0] for name in tie_and_award_figures(bloc)}
+    still_named = {name.partition("@")[0] for name in measure_names(awards)}
+    return any(
+        is_mark(measure, covenant) and covenant.period_ids[-1] in periods_unread(covenant, measure)
+        for measure in tested & still_named
+    )
 
 
 def _series_of(entries: Sequence[Values], classed: Sequence[ClassedTerm]) -> list[_Series]:
@@ -192,7 +209,7 @@ def _spread_warning(spread: _Series, old: Sequence[_Series]) -> Diagnostic:
 def _error_codes(awards: Values, bloc: Bloc) -> set[str]:
     """Return the codes of the errors that the written *awards* have in *bloc*.
 
-    A test of a criterion outside its dates is left out, since next year has the last table in every period.
+    A test of a criterion's points or mark outside its dates is left out, since next year has the last table all year.
     """
     diagnostics: list[Diagnostic] = []
     document = read_document(AWARDS, Given(AWARDS, awards), diagnostics, {})
@@ -203,4 +220,4 @@ def _error_codes(awards: Values, bloc: Bloc) -> set[str]:
             Registry.discover(), problems, dict(covenant.measures), dict(covenant.computed)
         )
         compile_policy(expand_awards(document, scope), bloc, problems)
-    return {error.code for error in errors_among(diagnostics)} - {COVERS_PART_OF_YEAR}
+    return {error.code for error in errors_among(diagnostics)} - {COVERS_PART_OF_YEAR, NOT_ASKED}
