@@ -12,6 +12,7 @@ from attrs import frozen
 from covenant_rules._common.diagnostics import UnknownUnitError
 from covenant_rules._common.memo import memo_of, once_per_value
 from covenant_rules._common.names import name_key
+from covenant_rules._common.semantics import undone
 from covenant_rules._engine.compiled.bloc import (
     Bloc,
     Filling,
@@ -81,6 +82,15 @@ def roster_of(bloc: Bloc) -> Roster:
         roster = Roster(bloc.registrations)
         cache[Roster] = roster
     return roster
+
+
+def keeps_its_figures(bloc: Bloc, former: str, successor: Registration) -> bool:
+    """Say whether *former* gave only a share away during the year. What it reports afterwards is of its rest alone."""
+    if successor.merged_in in (None, bloc.covenant.period_ids[0]):
+        return False
+    roster = roster_of(bloc)
+    goes_on = former in roster.registrations and former not in roster.absorbed
+    return goes_on and not undone("giver-keeps-its-figures")
 
 
 def registration_of(bloc: Bloc, unit: str) -> Registration:

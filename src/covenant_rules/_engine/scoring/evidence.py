@@ -44,7 +44,7 @@ from covenant_rules._engine.compiled.covenant import (
     own_measures,
     underlying_measures,
 )
-from covenant_rules._engine.compiled.roster import WHOLE_SHARE, roster_of
+from covenant_rules._engine.compiled.roster import WHOLE_SHARE, keeps_its_figures, roster_of
 from covenant_rules._engine.compiled.switches import (
     Role,
     formula_in_period,
@@ -277,6 +277,8 @@ class UnitEvidence:
     def merged_figures(self) -> Mapping[str, Fraction]:
         """The figures that all its predecessors reported, each combined by its measure's `merge`, such as `sum`."""
         predecessors = self.registration.merged_from
+        if any(keeps_its_figures(self.bloc, former, self.registration) for former in predecessors):
+            return {}
         reports = [
             _accepted_figures(self.bloc_evidence.reports.get(former)) for former in predecessors
         ]

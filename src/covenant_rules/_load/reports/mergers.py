@@ -15,7 +15,7 @@ from covenant_rules._common.semantics import undone
 from covenant_rules._common.stages import stage_name
 from covenant_rules._engine.compiled.bloc import Bloc, Report, is_before_merger
 from covenant_rules._engine.compiled.covenant import Covenant, Line, measures_needed_by
-from covenant_rules._engine.compiled.roster import roster_of
+from covenant_rules._engine.compiled.roster import keeps_its_figures, roster_of
 from covenant_rules._engine.compiled.switches import id_at_period
 from covenant_rules._engine.formula.interval import Interval
 from covenant_rules._engine.formula.quantity import UNITS_IN_WORDS
@@ -106,6 +106,8 @@ def check_predecessors(bloc: Bloc, locate: Locate) -> Iterator[Diagnostic]:
             yield from _check_divided_sums(report, bloc, locate)
         for unit in successors.get(report.unit, ()):
             successor = evidence_of(bloc, report.stage).of(unit)
+            if keeps_its_figures(bloc, report.unit, successor.registration):
+                continue
             yield from _check_rejections(report, successor, locate)
             successor_values = {*successor.report.values, *successor.linked}
             for key in keys_of(report):
