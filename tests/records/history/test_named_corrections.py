@@ -59,6 +59,7 @@ IN_SOURCES = {
     "scores-go-to-the-criterion-that-applies",
     "unit-keeps-its-days",
     "default-hides-no-case",
+    "province-knows-mergers",
 }
 
 

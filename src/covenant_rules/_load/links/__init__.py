@@ -5,7 +5,7 @@ Start at `builder.py`, which uses these:
 1. `structuring.py` reads the file, and `checks.py` checks it.
 2. `sources.py` opens and scores the other years, and `extraction.py` takes their results. `awaited.py` says
    which open results may still come, and `period_sums.py` adds a figure up over periods.
-   `attendance.py` carries the days and the leave of its units over.
+   `attendance.py` carries the days and the leave of its units over, and `bloc_mergers.py` their mergers.
 3. `succession.py` finds which unit is which, and `history.py` does so for earlier awards and their holders.
 4. `linked_values.py` gives each unit its values, and `meaning.py` checks their year and scale.
 
