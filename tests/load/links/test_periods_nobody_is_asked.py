@@ -9,6 +9,7 @@ import pytest
 
 import covenant_rules as cr
 from covenant_rules import model as m
+from covenant_rules._office.cli import run
 
 QUARTERS = m.periods_of(2026, "quarter")
 UNTIL_JUNE = m.Dates(last=date(2026, 6, 30))
@@ -43,7 +44,7 @@ def year_of(is_own, link, key="staff_late", **dates):
 
 
 EACH = {"of": "late", "period": "each", "over": "sum"}
-pytestmark = pytest.mark.parametrize("is_own", [True, False], ids=["this year", "another folder"])
+in_both_sources = pytest.mark.parametrize("is_own", [True, False], ids=["this year", "another folder"])
 
 
 @pytest.mark.parametrize(
@@ -56,6 +57,7 @@ pytestmark = pytest.mark.parametrize("is_own", [True, False], ids=["this year", 
         {"of": "late@q3", "over": "sum"},
     ],
 )
+@in_both_sources
 def test_a_link_that_would_wait_for_ever_is_refused(is_own, link):
     with pytest.raises(cr.CovenantError, match=r"E588.*`late` in Quarter 3") as raised:
         year_of(is_own, link)
@@ -63,17 +65,46 @@ def test_a_link_that_would_wait_for_ever_is_refused(is_own, link):
     assert raised.value.bloc is not None  # the year stays open to be mended
 
 
+@in_both_sources
 def test_a_criterion_with_the_same_dates_takes_each_period(is_own):
     year = year_of(is_own, EACH, valid=UNTIL_JUNE)
 
     assert cr.score(year)["head"].total == (99 + 97 + 100 + 100) / 4
 
 
+@in_both_sources
 def test_a_link_that_fills_one_period_needs_no_other(is_own):
     assert cr.score(year_of(is_own, EACH, "staff_late@q2"), period="q2")["head"].total == 97
 
 
+@in_both_sources
 def test_a_link_without_over_finds_no_result_there(is_own):
     year = year_of(is_own, {"of": "late", "period": "each"})
 
     assert cr.score(year)["head"].total == (99 + 97 + 100 + 100) / 4
+
+
+AWARDS = """
+covenant: covenant
+compare: rounded
+vetoed: none
+classes:
+  - {id: a, title: A, points: ">= 50", when: [{measure: {of: late, over: sum, is: "<= 2"}}], otherwise: next}
+  - {id: b, title: B, points: "< 50"}
+"""
+
+
+@pytest.mark.parametrize("period", ["each", "q1..q4"])
+def test_a_figure_that_a_condition_asks_for_is_not_refused_where_only_points_are_wanted(tmp_path, period):
+    link = m.Link(from_="s", take="figure", of="late", period=period, over="sum", default=0)
+    parts = {
+        "covenant": table(penalty("late", valid=UNTIL_JUNE), penalty("staff_late")),
+        "registrations": m.Registrations("covenant", UNITS),
+        "links": m.Links(sources={"s": m.Source(path=".", match={"head": ["lan"]})}, figures={"staff_late": link}),
+    }
+    for name, part in parts.items():
+        (tmp_path / f"{name}.yaml").write_text(m.to_yaml(part), "utf-8")
+    (tmp_path / "awards.yaml").write_text(AWARDS, "utf-8")
+    (tmp_path / "reports.csv").write_text("unit,period,late\nlan,q1,1\nlan,q2,1\nlan,q3,1\nlan,q4,1\n", "utf-8")
+
+    assert run(["score", str(tmp_path)]) == 0

@@ -21,7 +21,6 @@ from covenant_rules._load.links.period_sums import (
     check_combined_periods,
     combines_figures,
     periods_unasked,
-    summed_term,
 )
 from covenant_rules._load.links.structuring import (
     EACH_PERIOD,
@@ -156,22 +155,22 @@ def check_waiting_terms(bloc: Bloc, own: Links, problems: Problems) -> None:
             problems.add(WAITS_FOR_THE_YEAR, ("figures", name), key=True, period=first.title)
 
 
-def check_single_periods(bloc: Bloc, shape: Links, problems: Problems) -> None:
+def check_periods_asked(bloc: Bloc, shape: Links, problems: Problems, *, concludes: bool) -> None:
     """Refuse each link whose `over` would wait for the figures of a period in which its source asks for none.
 
-    A sum over several periods is checked where it is added up.
+    A link to the year itself is checked only if the caller *concludes* awards, since a condition may ask for them.
     """
     for path, link in links_of(shape):
         if not combines_figures(link):
             continue
         for name in link.from_:
             is_own = shape.sources[name].path in THIS_YEAR
+            if is_own and not concludes:
+                continue
             if not is_own and name not in bloc.links.standings:
                 continue  # a record holds only what it took
             source = bloc if is_own else bloc.links.standings[name].bloc
             with suppress(CovenantError):  # an unknown name is reported with its column
-                if summed_term(link, source.covenant):
-                    continue
                 measure = measure_named(link.of[0].partition("@")[0], source.covenant, name)
                 if link.period == EACH_PERIOD:
                     periods = _periods_needing(str(path[-1]), bloc)
