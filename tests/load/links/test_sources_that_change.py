@@ -173,6 +173,15 @@ def test_days_that_cover_the_blocs_year_need_no_dates_in_the_province(active):
     assert cr.score(province)["chi"].left_on is None
 
 
+def test_rounds_need_no_dates_for_somebody_who_came_after_the_movement():
+    rounds = [m.Period("d1", "First"), m.Period("d2", "Second")]
+    table = covenant([mark()], periods=rounds, year=m.Dates(date(2026, 2, 1), date(2026, 4, 30)), themed=True)
+    source = bloc_with(person("chi", active=FROM_JULY), [None, None, 97, 97])
+    movement = linked(table, source, {}, takes_units=True, reports=rows("work", rounds, an=[90, 90]))
+
+    assert ranks(movement) == {"an": 1}
+
+
 def test_last_years_leaver_is_in_a_rating_of_that_year_but_in_no_new_movement():
     source = bloc_with(person("chi", active=UNTIL_JUNE), [97, 97])
     january = m.Dates(date(2027, 1, 1), date(2027, 1, 31))

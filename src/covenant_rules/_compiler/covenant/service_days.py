@@ -21,8 +21,11 @@ def check_service_days(
     undated = next((period for period in covenant.periods if period.valid == ALWAYS), None)
     if undated is None:
         return
+    days = days_answered_for(covenant, unit)
+    if not days.meets(covenant.year):  # it served in no period
+        return
     was_away = any(absence.meets(covenant.year) for absence in days_away(unit))
-    if was_away or _is_part_of(days_answered_for(covenant, unit), covenant.year):
+    if was_away or _is_part_of(days, covenant.year):
         problems.add(SERVICE_BESIDE_UNDATED_PERIOD, path, who=unit.title, period=undated.id)
 
 
