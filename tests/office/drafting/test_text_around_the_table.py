@@ -57,7 +57,7 @@ def quoted(draft):
 
 
 @pytest.mark.parametrize("cells", ["{};;", ";{};"])
-@pytest.mark.parametrize("notes", [CLASSES, CLASSES[1:], ["XẾP LOẠI", *CLASSES[1:]]])
+@pytest.mark.parametrize("notes", [CLASSES, CLASSES[1:], ["XẾP LOẠI", *CLASSES[1:]], ["Ghi chú:", *CLASSES]])
 def test_classes_under_the_total_of_a_worksheet_are_read_like_paragraphs_under_a_word_table(notes, cells):
     in_rows = worksheet(*map(cells.format, notes))
     in_word = imported(below=notes)
@@ -99,6 +99,18 @@ def test_classes_are_no_wording_wherever_the_table_ends(rows):
 )
 def test_other_words_under_the_total_stay_in_the_draft(rows):
     assert rows[-1] in worksheet(*(f";{row};" for row in rows)).covenant
+
+
+@pytest.mark.parametrize("total", [[], [";Tổng cộng;10"]])
+def test_the_last_criterion_keeps_bands_that_go_by_a_class(total):
+    bands = ["Chấm theo kết quả xếp loại:", "Từ 90 điểm trở lên đạt 6 điểm", "Dưới 90 điểm đạt 3 điểm"]
+    lines = [*(";".join(row) for row in ROWS[:-1]), *(f";{line};" for line in bands), *total]
+
+    assert "core.banded" in cr.import_table("\n".join(lines).encode()).covenant
+
+
+def test_a_heading_with_a_range_is_no_class():
+    assert worksheet(";Điểm thưởng (từ 1 đến 5 điểm);", "1;Có sáng kiến;2", "2;Có mô hình;3").highest_total == 15
 
 
 def test_a_heading_after_a_subtotal_keeps_its_rows():

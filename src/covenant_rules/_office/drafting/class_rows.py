@@ -15,8 +15,11 @@ from covenant_rules._office.drafting.items import Item
 # `từ 70 đến dưới 90 điểm` (from 70 to under 90 points), `90 điểm trở lên` (or more), `70 - 89 điểm`
 _RANGE_OF_POINTS = r"(?:\b(?:từ|dưới|trên)|[<>≤≥]) ?\d[^:;]*điểm|\d điểm trở|\d ?[–-] ?[\d.,]+ điểm"
 # A band that earns points is a rule: `từ 90 điểm trở lên: 5 điểm`.
-_EARNS_POINTS = r"điểm.*(?::|được|thì) ?[\d.,]+ điểm"
-_HEADING = r"^[^\d]*\b(?:xếp|phân) loại\b[^\d]*$"  # `Xếp loại:` (classes)
+_EARNS_POINTS = (
+    r"(?:điểm|%).*(?:[:(=]|được|thì|đạt|tính) ?(?:[\d.,]+ ?(?:điểm|đ\b)|điểm tối đa|điểm\W*$)"
+)
+_HEADING = r"^[^\d]*\b(?:xếp loại|phân loại|xếp hạng)\b[^\d]*$"  # `Xếp loại:` (classes)
+_NOTE = r"^\W*(?:ghi chú|lưu ý)\W*$"  # `Ghi chú:` (note)
 
 
 def class_rows(items: Sequence[Item]) -> list[Item]:
@@ -32,19 +35,26 @@ def class_rows(items: Sequence[Item]) -> list[Item]:
 
 
 def _lists_classes(run: Sequence[Item], before: Sequence[Item], after: Sequence[Item]) -> bool:
-    has_ranges = any(search_pattern(_RANGE_OF_POINTS, item.text) for item in run)
+    ranges = sum(_is_class(line) for item in run for line in item.text.splitlines())
     is_below_total = any(item.is_total for item in before)
     is_last = not any(item.points for item in after if not item.is_total)
     follows_total = is_below_total and before[-1].is_total
-    # Above the total, a numbered row may be a criterion that asks for some unit's class.
-    has_heading = _is_heading(run[0].title) and (is_below_total or not run[0].is_numbered)
-    return has_ranges and (follows_total or (has_heading and is_last))
+    # Rows above a total, and numbered ones where there is none, may be a criterion that asks for some unit's class.
+    may_be_criterion = run[0].is_numbered or any(item.is_total for item in after)
+    has_heading = _is_heading(run[0].title) and (is_below_total or not may_be_criterion)
+    if has_heading:
+        return ranges > 0 and (follows_total or is_last)
+    # One range alone may head the rows after it: `Điểm thưởng (từ 1 đến 5 điểm)`.
+    return follows_total and ranges > 1
 
 
 def _is_part_of_list(item: Item) -> bool:
     if item.has_figure or item.is_method or item.is_total or item.group_level:
         return False
-    return all(_is_heading(line) or _is_class(line) for line in item.text.splitlines())
+    lines = item.text.splitlines()
+    return all(
+        _is_heading(line) or _is_class(line) or search_pattern(_NOTE, line) for line in lines
+    )
 
 
 def _is_heading(line: str) -> bool:
