@@ -45,8 +45,9 @@ _SPELLINGS = _NUMBERS | {fold_for_search(word): number for word, number in _NUMB
 # `Hàng tháng` is monthly, `tháng sau` next month, and in `tháng năm 2026` the month was left blank.
 # Without tones, `tháng tự chấm` (self-scored) and `thang ba mức` (a scale of three levels) look like months too.
 _IN_WORDS = re.compile(
-    rf"(?<!h[aàằ]ng )\b(?!tháng sau)(th[aá]ng) ({'|'.join(sorted(_SPELLINGS, key=len, reverse=True))})\b"
-    r"(?!(?<=n[aă]m):? (\d|h[oọ]c|nay)|(?<=tu) (cham|danh gia|nhan|ngay|\d\d?\b)| (m[uứ]c|b[aậ]c)\b)"
+    rf"(?<!h[aàằ]ng )\b(?!tháng sau|thang \w+ (?:m[uứ]c|b[aậ]c|tr[aă]m|khi|tinh|hanh)\b)"
+    rf"(th[aá]ng) ({'|'.join(sorted(_SPELLINGS, key=len, reverse=True))})\b"
+    r"(?!(?<=n[aă]m):? (\d|h[oọ]c|nay)|(?<=tu) (cham|danh gia|xep loai|nhan|ngay|\d\d?\b))"
 )
 
 
