@@ -7,6 +7,7 @@ from io import BytesIO
 import polars as pl
 import pytest
 from docx import Document
+from  import given
 from tests.support.staff_years import (
     FROM_JULY,
     QUARTERS,
@@ -197,10 +198,12 @@ def test_a_movement_that_is_over_before_a_merger_ranks_the_former_units():
     source = cr.load(covenant([mark()]), registrations=units, reports=rows("work", an=[95] * 4, x=[97, 97]))
     table = covenant([mark()], periods=(), year=m.Dates(date(2026, 2, 1), date(2026, 4, 30)), themed=True)
     reports = [{"unit": "an", "work": 60}, {"unit": "x", "work": 95}]
-    movement = linked(table, source, {}, takes_units=True, reports=reports, awards=awards_of())
+    flag = {"id": "flag", "title": "Flag", "when": [{"rank": 1}], "quota": {"at_most": "none"}}
+    awards = {"covenant": table.covenant, "compare": "rounded", "awards": [flag]}
+    movement = linked(table, source, {}, takes_units=True, reports=reports, awards=awards)
 
     assert ranks(movement) == {"x": 1, "an": 2}
-    assert classes(movement).keys() == {"x", "an"}
+    assert given(cr.conclude(cr.score(movement)), "flag") == ["x"]
 
 
 @pytest.mark.parametrize(("merged_in", "first_quarter"), [("q3", {"x": "a", "an": "b"}), (None, {"an": "a"})])
@@ -297,6 +300,20 @@ def test_a_figure_that_a_condition_of_the_source_asks_for_is_added_up_all_year(
     )
 
     assert cr.score(year)["lan"].total == total
+
+
+@pytest.mark.parametrize("valid", [m.Dates(), FROM_JULY])
+def test_a_sum_leaves_out_somebody_whose_post_lacks_the_penalty_whatever_its_dates(valid):
+    criteria = [mark(), per_case("late", valid=valid), per_case("slow")]
+    table = covenant(criteria, "late", "slow", posts={"clerk": ["late"], "leader": ["slow"]})
+    reports = rows("work", lan=[80] * 4) + rows("late", lan=[1] * 4) + rows("slow", lan=[0] * 4)
+    awards = awards_of(over("late", "sum", "<= 2"))
+    source = cr.load(table, registrations=[person("lan", post="leader")], reports=reports, awards=awards)
+    year = covenant([mark(), per_case("late")], "late", periods=())
+    figures = {"late": m.Link(from_="s", take="figure", of="late", over="sum", period="q1..q4")}
+
+    own = [{"unit": "lan", "work": 80}]
+    assert cr.score(linked(year, source, figures, takes_units=True, reports=own))["lan"].total == 80
 
 
 def test_a_narrowed_sum_with_a_default_leaves_a_newcomer_her_points():

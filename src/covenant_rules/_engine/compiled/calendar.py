@@ -116,7 +116,7 @@ def merged_away(bloc: Bloc, periods: Sequence[str]) -> frozenset[str]:
     )
 
 
-def is_before_merger(covenant: Covenant, attendance: Attendance | None) -> bool:
+def ends_before_merger(covenant: Covenant, attendance: Attendance | None) -> bool:
     """Say whether all that *covenant* scores is over before a source's unit with this *attendance* is merged."""
     if attendance is None or not attendance.ends_in_merger:
         return False

@@ -14,13 +14,14 @@ from covenant_rules._engine.awards.numbers import figures_by_period
 from covenant_rules._engine.compiled.bloc import BUILT_IN_MEASURES, Bloc, tie_and_award_figures
 from covenant_rules._engine.compiled.covenant import Covenant, Effect
 from covenant_rules._engine.compiled.links import column_key
+from covenant_rules._engine.compiled.posts import parts_of_other_posts
 from covenant_rules._engine.compiled.switches import id_at_period
 from covenant_rules._engine.formula.interval import Interval
 from covenant_rules._engine.formula.quantity import Measure, Unit
 from covenant_rules._engine.model.links import Link, Links, Over, Take
 from covenant_rules._engine.model.terms import Unknown
 from covenant_rules._engine.scoring.evidence import UnitEvidence, evidence_of
-from covenant_rules._engine.scoring.participation import is_read_in, periods_unread
+from covenant_rules._engine.scoring.participation import has_row_for, is_read_in, periods_unread
 from covenant_rules._engine.scoring.period_names import term_written
 from covenant_rules._engine.scoring.periods import Term
 from covenant_rules._engine.scoring.replayed_conditions import periods_left_out
@@ -149,7 +150,7 @@ def _addend(
             return NO
     elif period in periods_unread(evidence.shared_covenant, measure):
         # No line reads it then, so a condition or a tie-breaker of the source asks for it, or the link is refused.
-        return figure
+        return NO if _is_exempt_from_readers(measure, period, evidence) else figure
     lines = evidence.participation.lines_using(measure, period) or []
     if not lines and is_read_in(period, measure, evidence.shared_covenant):
         return NO  # the unit is exempt, whatever it reported
@@ -160,3 +161,18 @@ def _addend(
         return NO
     is_open = is_combined and is_awaited(measure, period, evidence, is_combined=True)
     return figure if is_open or has_default else None
+
+
+def _is_exempt_from_readers(measure: str, period: str | None, evidence: UnitEvidence) -> bool:
+    """Say whether a unit's post or report exempts it from all criteria that read *measure*, whatever their dates."""
+    covenant = evidence.shared_covenant
+    of_other_posts = parts_of_other_posts(covenant, evidence.registration.posts.get(period, ""))
+    readers = [
+        criterion.id
+        for criterion in covenant.criteria
+        if any(measure in line.measures for line in criterion.lines)
+    ]
+    return bool(readers) and all(
+        reader in of_other_posts or has_row_for(evidence.report.not_applicable, reader, period)
+        for reader in readers
+    )
