@@ -7,7 +7,7 @@ from io import BytesIO
 import polars as pl
 import pytest
 from docx import Document
-from  import given
+from tests.engine.awards.blocs import given
 from tests.support.staff_years import (
     FROM_JULY,
     QUARTERS,
@@ -305,7 +305,7 @@ def test_a_figure_that_a_condition_of_the_source_asks_for_is_added_up_all_year(
 @pytest.mark.parametrize("valid", [m.Dates(), FROM_JULY])
 def test_a_sum_leaves_out_somebody_whose_post_lacks_the_penalty_whatever_its_dates(valid):
     criteria = [mark(), per_case("late", valid=valid), per_case("slow")]
-    table = covenant(criteria, "late", "slow", posts={"clerk": ["late"], "leader": ["slow"]})
+    table = covenant(criteria, "late", "slow", posts={"clerk": ["for-late"], "leader": ["for-slow"]})
     reports = rows("work", lan=[80] * 4) + rows("late", lan=[1] * 4) + rows("slow", lan=[0] * 4)
     awards = awards_of(over("late", "sum", "<= 2"))
     source = cr.load(table, registrations=[person("lan", post="leader")], reports=reports, awards=awards)

@@ -101,6 +101,14 @@ def test_other_words_under_the_total_stay_in_the_draft(rows):
     assert rows[-1] in worksheet(*(f";{row};" for row in rows)).covenant
 
 
+def test_the_bound_of_a_class_is_no_award_of_points():
+    classes = ["Loại A: tổng điểm đạt 9 điểm trở lên", "Loại B: tổng điểm đạt 7 điểm trở lên"]
+
+    criteria = worksheet(*(f";{line};" for line in classes)).definition()["contents"][0]["criteria"]
+
+    assert [each.keys() & {"wording", "review"} for each in criteria] == [set(), set()]
+
+
 @pytest.mark.parametrize("total", [[], [";Tổng cộng;10"]])
 def test_the_last_criterion_keeps_bands_that_go_by_a_class(total):
     bands = ["Chấm theo kết quả xếp loại:", "Từ 90 điểm trở lên đạt 6 điểm", "Dưới 90 điểm đạt 3 điểm"]

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterator
+from collections.abc import Container, Iterator
 from contextlib import suppress
 
 from attrs import evolve
@@ -12,10 +12,13 @@ from covenant_rules._common.language import word
 from covenant_rules._common.stages import FINAL
 from covenant_rules._compiler.documents.problems import PathKey, Problems
 from covenant_rules._engine.compiled.bloc import Bloc
+from covenant_rules._engine.compiled.calendar import is_there
+from covenant_rules._engine.compiled.roster import roster_of
 from covenant_rules._engine.model.conditions import Marked
 from covenant_rules._engine.model.links import Link, Links, Over, Take
 from covenant_rules._engine.model.policy import Policy, conditions_of, with_terms
 from covenant_rules._engine.scoring.evidence import evidence_of
+from covenant_rules._load.links.dated_match import links_by_period
 from covenant_rules._load.links.extraction import DECISIONS, measure_named, periods_covered
 from covenant_rules._load.links.period_sums import (
     check_combined_periods,
@@ -174,6 +177,8 @@ def check_periods_asked(bloc: Bloc, shape: Links, problems: Problems, *, conclud
                 measure = measure_named(link.of[0].partition("@")[0], source.covenant, name)
                 if link.period == EACH_PERIOD:
                     periods = _periods_needing(str(path[-1]), bloc)
+                    if is_own:
+                        periods = list(_periods_with_takers(periods, name, shape, bloc))
                 else:
                     periods = list(periods_covered(link, source.covenant, name))
                 check_combined_periods(measure.id, periods, source, (*path, "period"), problems)
@@ -188,6 +193,21 @@ def _periods_needing(key: str, bloc: Bloc) -> list[str | None]:
         for period in bloc.covenant.periods
         if period.weight and period.id not in unasked and filled in ("", period.id)
     ]
+
+
+def _periods_with_takers(
+    periods: Container[str | None], source: str, shape: Links, bloc: Bloc
+) -> Iterator[str]:
+    """Yield those of *periods* in which some unit that is there takes figures from *source*, the year itself."""
+    units = roster_of(bloc).registrations
+    for links, part in links_by_period(shape, bloc.covenant, units):
+        match = links.sources[source].match
+        takers = [units[unit] for unit, staff in match.items() if staff and unit in units]
+        for period in part:
+            if period is None or period not in periods:
+                continue
+            if any(is_there(bloc.covenant, taker, [period]) for taker in takers):
+                yield period
 
 
 def check_groups(bloc: Bloc, problems: Problems) -> None:

@@ -15,9 +15,7 @@ from covenant_rules._office.drafting.items import Item
 # `từ 70 đến dưới 90 điểm` (from 70 to under 90 points), `90 điểm trở lên` (or more), `70 - 89 điểm`
 _RANGE_OF_POINTS = r"(?:\b(?:từ|dưới|trên)|[<>≤≥]) ?\d[^:;]*điểm|\d điểm trở|\d ?[–-] ?[\d.,]+ điểm"
 # A band that earns points is a rule: `từ 90 điểm trở lên: 5 điểm`.
-_EARNS_POINTS = (
-    r"(?:điểm|%).*(?:[:(=]|được|thì|đạt|tính) ?(?:[\d.,]+ ?(?:điểm|đ\b)|điểm tối đa|điểm\W*$)"
-)
+_EARNS_POINTS = r"(?:điểm|%).*(?:[:(=]|được|thì|đạt|tính) ?(?:[\d.,]+ ?(?:điểm(?! trở| đến)|đ\b)|điểm tối đa|điểm\W*$)"
 _HEADING = r"^[^\d]*\b(?:xếp loại|phân loại|xếp hạng)\b[^\d]*$"  # `Xếp loại:` (classes)
 _NOTE = r"^\W*(?:ghi chú|lưu ý)\W*$"  # `Ghi chú:` (note)
 
