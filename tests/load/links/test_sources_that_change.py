@@ -307,7 +307,7 @@ def test_a_sum_leaves_out_somebody_whose_post_lacks_the_penalty_whatever_its_dat
     criteria = [mark(), per_case("late", valid=valid), per_case("slow")]
     table = covenant(criteria, "late", "slow", posts={"clerk": ["for-late"], "leader": ["for-slow"]})
     reports = rows("work", lan=[80] * 4) + rows("late", lan=[1] * 4) + rows("slow", lan=[0] * 4)
-    awards = awards_of(over("late", "sum", "<= 2"))
+    awards = awards_of(over("sum", "late", "<= 2"))
     source = cr.load(table, registrations=[person("lan", post="leader")], reports=reports, awards=awards)
     year = covenant([mark(), per_case("late")], "late", periods=())
     figures = {"late": m.Link(from_="s", take="figure", of="late", over="sum", period="q1..q4")}
