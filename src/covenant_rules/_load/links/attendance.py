@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-from datetime import date
 from itertools import groupby
 
 from attrs import evolve
@@ -43,11 +42,13 @@ def _days_within_year(active: Dates, covenant: Covenant) -> Dates:
     A unit that leaves its bloc with the year may go on in another, so it has not ended in the province.
     """
     year = days_of_year(covenant)
-    is_there_at_start = year.first and (active.first or date.min) <= year.first
-    is_there_at_end = year.last and (active.last or date.max) >= year.last
-    return Dates(
-        None if is_there_at_start else active.first, None if is_there_at_end else active.last
-    )
+    first = active.first
+    if first and year.first and first <= year.first:
+        first = None
+    last = active.last
+    if last and year.last and last >= year.last:
+        last = None
+    return Dates(first, last)
 
 
 def _merged_during_year(bloc: Bloc) -> set[str]:
