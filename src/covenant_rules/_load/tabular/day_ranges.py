@@ -14,7 +14,11 @@ _END_OF_RANGE = (
     r"(?:ngay\W*|\b(?=\d))(\d{0,2})(?:/| ?thang |[.-](?=\d\d?[.-]\d{4}))(\d\d?)\b"
     r"(?:(?:/| nam |[.-](?=\d{4}))(\d+))?"
 )
-_RANGE_OF_DAYS = re.compile(rf"{_END_OF_RANGE} ?(?:(?:den|toi)(?: het)?|[–—-]) ?{_END_OF_RANGE}")
+_UNTIL = r",? ?(?:(?:den|toi)(?: het)?|[–—-]) ?"
+_RANGE_OF_DAYS = re.compile(f"{_END_OF_RANGE}{_UNTIL}{_END_OF_RANGE}")
+# After `từ` (from), a first day may lean on the last: `từ 01.4 đến 30.4.2026`, or `từ 01 đến 30/4`.
+# The groups are its day and month, and then those of the last.
+_SHORT_START = re.compile(rf"\btu (?:ngay )?(\d\d?)(?:[.-](\d\d?))?(?={_UNTIL}{_END_OF_RANGE})")
 # A period may begin on this day of the month before it, or end on this day of the month after it.
 EARLIEST_START = 15
 _LATEST_END = 5
@@ -26,8 +30,25 @@ def days_as_months(title: str, length: int | None) -> str:
     >>> days_as_months("ky: 26/2 - 25/3", 1), days_as_months("ky: 26/2 - 25/3", 3)
     ('ky: thang 3, thang 3', 'ky: thang 2, thang 3')
     """
+    title = _SHORT_START.sub(_start_with_month, title)
     title = _RANGE_OF_DAYS.sub(lambda days: _months_of(days, length), title)
     return _DAY.sub("", title)  # a single day is that of a signature or a holiday
+
+
+def _start_with_month(start: re.Match[str]) -> str:
+    """Return the first day of a range as `tu 26/2`. One without a month is the latest such day up to the last."""
+    day, month, last_day, last_month = start.group(1, 2, 3, 4)
+    if month:
+        return f"tu {day}/{month}"
+    if not last_day:
+        return start[0]
+    if int(day) <= int(last_day):
+        return f"tu {day}/{last_month}"
+    return f"tu {day}/{_month_before(int(last_month))}"
+
+
+def _month_before(month: int) -> int:
+    return (month - 2) % 12 + 1
 
 
 def _months_of(days: re.Match[str], length: int | None) -> str:
@@ -45,5 +66,5 @@ def _months_of(days: re.Match[str], length: int | None) -> str:
         if starts_late and not ends_early:
             return f"thang {first_month % 12 + 1}, thang {last_month}"
         if ends_early and not starts_late:
-            return f"thang {first_month}, thang {(last_month - 2) % 12 + 1}"
+            return f"thang {first_month}, thang {_month_before(last_month)}"
     return f"thang {first_month}{first_year}, thang {last_month}{last_year}"
