@@ -17,6 +17,7 @@ from covenant_rules._engine.compiled.bloc import (
     Bloc,
     Filling,
     Registration,
+    merges_after,
     shared_slots,
     unknown_unit_error,
 )
@@ -86,7 +87,7 @@ def roster_of(bloc: Bloc) -> Roster:
 
 def keeps_its_figures(bloc: Bloc, former: str, successor: Registration) -> bool:
     """Say whether *former* gave only a share away during the year. What it reports afterwards is of its rest alone."""
-    if successor.merged_in in (None, bloc.covenant.period_ids[0]):
+    if not merges_after(bloc.covenant.period_ids[0], successor, bloc.covenant):
         return False
     roster = roster_of(bloc)
     goes_on = former in roster.registrations and former not in roster.absorbed

@@ -15,7 +15,7 @@ from covenant_rules._common.names import name_key
 from covenant_rules._common.semantics import undone
 from covenant_rules._common.unit_names import place_name, without_office
 from covenant_rules._compiler.documents.problems import PathKey, Problems
-from covenant_rules._engine.compiled.bloc import Registration
+from covenant_rules._engine.compiled.bloc import Registration, merges_after
 from covenant_rules._engine.compiled.covenant import Covenant
 from covenant_rules._engine.compiled.links import Extract
 from covenant_rules._engine.model.links import Links, Source
@@ -274,14 +274,6 @@ def renamed_units(source: Source) -> set[str]:
 def ended_units(source: Source, here: Collection[str]) -> set[str]:
     """Return the units of a source of which `match` says that they have no successor."""
     return {name for name, names in source.match.items() if not names and name not in here}
-
-
-def merges_after(period: str | None, registration: Registration, covenant: Covenant) -> bool:
-    """Say whether a unit's `merged_in` is later than *period*, in which each unit then stands for itself."""
-    if registration.merged_in is None:
-        return False
-    periods = covenant.period_ids
-    return period in periods[: periods.index(registration.merged_in)]
 
 
 def merged_earlier(former: Registration, successor: Registration, covenant: Covenant) -> bool:

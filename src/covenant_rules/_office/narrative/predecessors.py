@@ -14,7 +14,7 @@ from attrs import evolve, field, frozen
 
 from covenant_rules._common.language import Text
 from covenant_rules._common.names import name_key
-from covenant_rules._engine.compiled.bloc import Registration
+from covenant_rules._engine.compiled.bloc import Registration, merges_after
 from covenant_rules._engine.compiled.calendar import is_there
 from covenant_rules._engine.compiled.roster import WHOLE_SHARE
 from covenant_rules._engine.scoring.evidence import evidence_of
@@ -22,7 +22,6 @@ from covenant_rules._engine.scoring.standing import Standings
 from covenant_rules._load.links.succession import (
     ids_with_agreeing_titles,
     merged_earlier,
-    merges_after,
     pair_by_id_and_title,
 )
 
