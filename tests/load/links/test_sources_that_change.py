@@ -165,6 +165,26 @@ def test_leave_for_all_of_a_movement_gives_no_zero(last_month, ranked):
     assert ranks(linked(table, source, {}, takes_units=True, reports=reports)) == ranked
 
 
+@pytest.mark.parametrize(
+    ("source", "is_named"),
+    [
+        (lambda: bloc_with(person("chi", active=FROM_JULY), [None, None, 97, 97]), True),
+        (lambda: bloc_with(person("chi"), [97, None, 97, 97], leave("chi", "q2")), True),
+        (lambda: bloc_with(person("chi"), [97] * 4), False),
+    ],
+    ids=["came later", "on leave", "there"],
+)
+def test_a_movement_names_the_figures_of_somebody_who_missed_all_of_it(source, is_named):
+    table = covenant([mark()], periods=(), year=QUARTERS[1].valid, themed=True)
+    reports = [{"unit": "an", "work": 90}, {"unit": "chi", "work": 95}]
+    movement = linked(table, source(), {}, takes_units=True, reports=reports)
+    scores = cr.score(linked(table, source(), {}, takes_units=True), pl.DataFrame(reports))
+
+    assert ("chi" in ranks(movement)) != is_named
+    assert ("W646" in {warning.code for warning in movement.warnings}) == is_named
+    assert ("W646" in {warning.code for warning in scores.warnings}) == is_named
+
+
 @pytest.mark.parametrize("active", [m.Dates(date(2020, 1, 1)), m.Dates(None, date(2026, 12, 31))])
 def test_days_that_cover_the_blocs_year_need_no_dates_in_the_province(active):
     undated = [m.Period(each.id, each.title) for each in QUARTERS]
@@ -193,9 +213,12 @@ def test_last_years_leaver_is_in_a_rating_of_that_year_but_in_no_new_movement():
     assert ranks(linked(movement, source, {}, takes_units=True, reports=[{"unit": "an", "work": 90}])) == {"an": 1}
 
 
-def test_a_movement_that_is_over_before_a_merger_ranks_the_former_units():
+@pytest.mark.parametrize("through_province", [False, True])
+def test_a_movement_that_is_over_before_a_merger_ranks_the_former_units(through_province):
     units = [*people("an", "x"), person("z", merged_from=["x"], merged_in="q3")]
     source = cr.load(covenant([mark()]), registrations=units, reports=rows("work", an=[95] * 4, x=[97, 97]))
+    if through_province:
+        source = whole_year_of(source)
     table = covenant([mark()], periods=(), year=m.Dates(date(2026, 2, 1), date(2026, 4, 30)), themed=True)
     reports = [{"unit": "an", "work": 60}, {"unit": "x", "work": 95}]
     flag = {"id": "flag", "title": "Flag", "when": [{"rank": 1}], "quota": {"at_most": "none"}}
