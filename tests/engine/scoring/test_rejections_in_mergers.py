@@ -93,6 +93,57 @@ def test_what_a_merger_would_drop_is_refused(figures, codes):
     assert (scores.table["total"][0] is None) == bool(codes)
 
 
+YEAR = {"year": {"from": "2026-01-01", "to": "2026-12-31"}}
+ABSORBING = {"a": {"merged_from": ["p"]}}
+
+
+@pytest.mark.parametrize(
+    ("merge", "own", "former", "codes"),
+    [
+        ("sum", 9, 5, ["E548"]),  # 9 or 14
+        ("sum", 9, 0, []),
+        ("mean", 9, 5, ["E548"]),  # 9 or 7
+        ("mean", 5, 5, []),
+        ("maximum", 9, 5, []),
+        ("maximum", 2, 5, ["E548"]),
+        ("minimum", 9, 5, ["E548"]),
+    ],
+)
+def test_the_figure_of_a_unit_that_goes_on_is_refused_where_it_has_two_readings(merge, own, former, codes):
+    terms = with_cases(merge=merge)
+    year = parts({"a": {"cases": own}, "p": {"cases": former}}, ABSORBING)
+    assert errors_of(terms, year) == codes
+
+    rows = year.pop("reports")
+    assert [cell.found.code for cell in cr.score(cr.load(terms, **year), rows).bad] == codes
+
+
+@pytest.mark.parametrize(
+    ("formers", "first_day", "codes"),
+    [(["p"], "2026-07-01", []), (["p", "q"], "2026-07-01", []), (["p", "q"], "2010-01-01", ["E548"])],
+)
+def test_a_first_day_tells_a_new_unit_from_one_that_goes_on(formers, first_day, codes):
+    units = {"a": {"merged_from": formers, "active": {"from": first_day}}}
+    figures = {former: CASES[former] for former in formers} | {"a": {"cases": 9}}
+
+    assert errors_of(with_cases() | YEAR, parts(figures, units)) == codes
+
+
+def test_a_unit_that_goes_on_has_two_ways_to_count_both_parts():
+    assert totals(score(with_cases(), {"a": {"cases": 14}}, ABSORBING)) == {"a": 86}
+    both = {"a": {"merged_from": ["a-cu", "p"]}}
+    assert totals(score(with_cases(), {"a-cu": {"cases": 9}, "p": {"cases": 5}}, both)) == {"a": 86}
+
+
+@pytest.mark.parametrize(("claims_too", "refused_at"), [(False, 0), (True, 2)])
+def test_only_a_figure_that_first_comes_at_a_later_stage_is_a_cut(claims_too, refused_at):
+    year = parts({"a": {"cases": 9}, "p": {"cases": 5}}, ABSORBING)
+    claims = [row | {"stage": "self"} for row in year["reports"] if claims_too or row["unit"] == "p"]
+    year["reports"] = claims + [row | {"stage": "final"} for row in year["reports"]]
+
+    assert errors_of(with_cases(), year) == ["E548"] * refused_at
+
+
 @pytest.mark.parametrize(("own", "codes"), [(7, []), (6, ["E548"])])
 def test_rounded_sums_of_money_need_not_add_up_exactly(own, codes):
     # 4.5 and 2.5 are reported as 5 and 3, and their sum as 7.
