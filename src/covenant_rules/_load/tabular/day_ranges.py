@@ -16,9 +16,12 @@ _END_OF_RANGE = (
 )
 _UNTIL = r",? ?(?:(?:den|toi)(?: het)?|[–—-]) ?"
 _RANGE_OF_DAYS = re.compile(f"{_END_OF_RANGE}{_UNTIL}{_END_OF_RANGE}")
-# After `từ` (from), a first day may lean on the last: `từ 01.4 đến 30.4.2026`, or `từ 01 đến 30/4`.
-# The groups are its day and month, and then those of the last.
-_SHORT_START = re.compile(rf"\btu (?:ngay )?(\d\d?)(?:[.-](\d\d?))?(?={_UNTIL}{_END_OF_RANGE})")
+# After `từ` (from) or `kỳ:`, a first day may lean on the last: `từ 01.4 đến 30.4.2026`, or `từ 01 đến 30/4`.
+# `Thông tư 08` is a circular. The groups are the first day and its month, and then those of the last.
+_SHORT_START = re.compile(
+    r"\b(?:(?<!thong )tu:?|k[yi]:) (?:ngay )?(0?[1-9]|[1-3]\d)(?:[.-](\d\d?))?"
+    rf"(?={_UNTIL}{_END_OF_RANGE})"
+)
 # A period may begin on this day of the month before it, or end on this day of the month after it.
 EARLIEST_START = 15
 _LATEST_END = 5
@@ -37,10 +40,11 @@ def days_as_months(title: str, length: int | None) -> str:
 
 def _start_with_month(start: re.Match[str]) -> str:
     """Return the first day of a range as `tu 26/2`. One without a month is the latest such day up to the last."""
-    day, month, last_day, last_month = start.group(1, 2, 3, 4)
+    day, month, last_day, last_month, year = start.groups()
     if month:
         return f"tu {day}/{month}"
-    if not last_day:
+    is_scale = last_day == last_month and not year  # from 1 to 5/5
+    if not last_day or is_scale:
         return start[0]
     if int(day) <= int(last_day):
         return f"tu {day}/{last_month}"
