@@ -1,5 +1,6 @@
 """A figure is rejected for a merged unit or a predecessor, or the merger would drop what a predecessor reported."""
 
+import polars as pl
 import pytest
 from tests.engine.scoring.years import COUNT, covenant, criterion, merging, parts, score, totals, with_jury
 
@@ -94,6 +95,7 @@ def test_what_a_merger_would_drop_is_refused(figures, codes):
 
 
 YEAR = {"year": {"from": "2026-01-01", "to": "2026-12-31"}}
+FOUNDED = {"a": UNITS["a"] | {"active": {"from": "2026-07-01"}}}
 ABSORBING = {"a": {"merged_from": ["p"]}}
 
 
@@ -114,19 +116,46 @@ def test_the_figure_of_a_unit_that_goes_on_is_refused_where_it_has_two_readings(
     year = parts({"a": {"cases": own}, "p": {"cases": former}}, ABSORBING)
     assert errors_of(terms, year) == codes
 
-    rows = year.pop("reports")
-    assert [cell.found.code for cell in cr.score(cr.load(terms, **year), rows).bad] == codes
+    del year["reports"]
+    scores = cr.score(cr.load(terms, **year), pl.DataFrame({"unit": ["a", "p"], "cases": [own, former]}))
+    assert [cell.found.code for cell in scores.bad] == codes
+    assert scores.table["total"].to_list() == [None if codes else 100 - own]
+
+
+@pytest.mark.parametrize(("own", "total"), [(9, None), (None, 100 - (1 + 5) / 2)])
+def test_a_frame_hands_a_former_units_later_figure_to_its_successor(own, total):
+    halves = [
+        {"id": "h1", "title": "H1", "valid": {"from": "2026-01-01", "to": "2026-06-30"}},
+        {"id": "h2", "title": "H2", "valid": {"from": "2026-07-01", "to": "2026-12-31"}},
+    ]
+    units = {"p": {}, "a": {"merged_from": ["p"], "merged_in": "h2", "active": {"from": "2026-01-01"}}}
+    bloc = cr.load(with_cases() | {"periods": halves}, registrations=parts({}, units)["registrations"])
+    scores = cr.score(bloc, pl.DataFrame({"unit": ["a", "p"], "cases@h1": [1, 2], "cases@h2": [own, 5]}))
+
+    assert [cell.found.code for cell in scores.bad] == ([] if total else ["E548"])
+    assert dict(scores.table.select("unit", "total").iter_rows())["a"] == total
 
 
 @pytest.mark.parametrize(
-    ("formers", "first_day", "codes"),
-    [(["p"], "2026-07-01", []), (["p", "q"], "2026-07-01", []), (["p", "q"], "2010-01-01", ["E548"])],
+    ("formers", "keys", "own", "codes"),
+    [
+        (["p"], {"active": {"from": "2026-07-01"}}, 9, []),
+        (["p", "q"], {"active": {"from": "2026-07-01"}}, 9, []),
+        (["p", "q"], {"active": {"from": "2010-01-01"}}, 9, ["E548"]),
+        (["p", "q"], {"active": {"from": "2026-01-01"}}, 5 + 3, []),
+        (["p", "q"], {}, 9, ["E548"]),
+        (["p"], {"shares": {"p": 100}}, 9, ["E548"]),
+    ],
 )
-def test_a_first_day_tells_a_new_unit_from_one_that_goes_on(formers, first_day, codes):
-    units = {"a": {"merged_from": formers, "active": {"from": first_day}}}
-    figures = {former: CASES[former] for former in formers} | {"a": {"cases": 9}}
+def test_a_first_day_tells_a_new_unit_from_one_that_goes_on(formers, keys, own, codes):
+    units = {"a": {"merged_from": formers} | keys}
+    figures = {former: CASES[former] for former in formers} | {"a": {"cases": own}}
 
     assert errors_of(with_cases() | YEAR, parts(figures, units)) == codes
+
+
+def test_a_figure_that_agreed_points_replace_is_in_no_doubt():
+    assert totals(score(with_cases(), {"a": {"cases": 9, "agreed:1.1": 90}, "p": {"cases": 5}}, ABSORBING)) == {"a": 90}
 
 
 def test_a_unit_that_goes_on_has_two_ways_to_count_both_parts():
@@ -136,8 +165,9 @@ def test_a_unit_that_goes_on_has_two_ways_to_count_both_parts():
 
 
 @pytest.mark.parametrize(("claims_too", "refused_at"), [(False, 0), (True, 2)])
-def test_only_a_figure_that_first_comes_at_a_later_stage_is_a_cut(claims_too, refused_at):
-    year = parts({"a": {"cases": 9}, "p": {"cases": 5}}, ABSORBING)
+@pytest.mark.parametrize("own", [2, 9])
+def test_only_a_sound_claim_can_be_corrected_at_a_later_stage(own, claims_too, refused_at):
+    year = parts({"a": {"cases": own}, "p": {"cases": 5}}, ABSORBING)
     claims = [row | {"stage": "self"} for row in year["reports"] if claims_too or row["unit"] == "p"]
     year["reports"] = claims + [row | {"stage": "final"} for row in year["reports"]]
 
@@ -163,7 +193,7 @@ def test_a_figure_for_information_may_fall_after_a_merger():
 
 @pytest.mark.parametrize("measure", [{"merge": "mean"}, {"merge": "maximum"}])
 def test_only_a_sum_is_never_less_than_its_parts(measure):
-    assert errors_of(with_cases(**measure), parts(CASES | {"a": {"cases": 2}}, UNITS)) == []
+    assert errors_of(with_cases(**measure) | YEAR, parts(CASES | {"a": {"cases": 2}}, FOUNDED)) == []
 
 
 def test_a_figure_that_can_be_negative_may_fall():
@@ -173,7 +203,7 @@ def test_a_figure_that_can_be_negative_may_fall():
         ),
         measures={"net": {"title": "Cân đối", "unit": "number", "low": -100, "high": 100, "merge": "sum"}},
     )
-    assert errors_of(terms, parts({"p": {"net": 5}, "q": {"net": 3}, "a": {"net": 2}}, UNITS)) == []
+    assert errors_of(terms | YEAR, parts({"p": {"net": 5}, "q": {"net": 3}, "a": {"net": 2}}, FOUNDED)) == []
 
 
 def test_the_parts_of_a_divided_unit_report_their_own_figures():

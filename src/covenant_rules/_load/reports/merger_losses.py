@@ -5,16 +5,17 @@ from __future__ import annotations
 from datetime import date
 from fractions import Fraction
 
-from covenant_rules._common.diagnostics import OWN_HELP, Diagnostic, diagnostic
-from covenant_rules._common.language import word
+from covenant_rules._common.diagnostics import Diagnostic, diagnostic
 from covenant_rules._common.stages import is_half_year, stages_in_order
 from covenant_rules._engine.compiled.bloc import Bloc, Registration, Report, merges_after
 from covenant_rules._engine.compiled.calendar import days_of_year
-from covenant_rules._engine.compiled.covenant import Covenant
+from covenant_rules._engine.compiled.covenant import Covenant, measures_needed_by
 from covenant_rules._engine.compiled.roster import WHOLE_SHARE, roster_of
+from covenant_rules._engine.compiled.switches import id_at_period
 from covenant_rules._engine.compiled.unscored import is_for_information
-from covenant_rules._engine.formula.quantity import Measure, Quantity, Unit
+from covenant_rules._engine.formula.quantity import Measure, Unit
 from covenant_rules._engine.scoring.evidence import UnitEvidence, evidence_of, merged_value
+from covenant_rules._engine.scoring.gaps import live_lines
 from covenant_rules._load.reports.covers import Key, rows_over
 from covenant_rules._load.reports.locating import Locate
 from covenant_rules._load.tabular.cells import AGREED, WAIVER
@@ -59,81 +60,104 @@ def _own_figure_refusal(
     """Refuse the successor's own figure *name*, if it may leave out what its predecessors report."""
     report = successor.report
     measure = bloc.covenant.measures.get(Key.of(name).name)
-    if name not in report.values or name in report.invalid or measure is None or not measure.merge:
+    if measure is None or not measure.merge:
         return None
     readers = [line for line in bloc.covenant.lines if measure.id in line.measures]
     if readers and all(map(is_for_information, readers)):  # it changes no result
         return None
-    # Of a unit that was divided, nobody knows how much of this figure went to each part.
-    registration = successor.registration
-    whole_units = [
-        unit
-        for unit in registration.merged_from
-        if len(roster_of(bloc).successors[unit]) == 1 and unit not in registration.shares
-    ]
-    parts = [each.values[name] for each in _reports_with(name, whole_units, report.stage, bloc)]
-    if not parts:
+    if not _is_doubtful(name, measure, successor):
         return None
-
-    # An appraiser may cut the figure below what the predecessors claimed at an earlier stage.
+    # An appraiser may correct the figure that a sound claim gave at an earlier stage.
     stages = stages_in_order(bloc.stages, bloc.covenant.corrects)
-    claimed_at = [
-        stage
-        for stage in stages[: stages.index(report.stage)]
-        if not is_half_year(stage) and _reports_with(name, whole_units, stage, bloc)
-    ]
-    own = report.values[name]
-    if _may_go_on(registration, bloc.covenant):
-        # Where it claimed beside them too, its figure had the same two readings there.
-        is_cut = any(not _reports_with(name, [report.unit], stage, bloc) for stage in claimed_at)
-        is_doubtful = not is_cut and _combined(measure.merge, [own, *parts]) != own
-        advice = {OWN_HELP: word("files.figure_of_one_or_both").filled()}
-    else:
-        is_doubtful = not claimed_at and _is_below_sum(own, parts, measure)
-        advice = {}
-    if not is_doubtful:
-        return None
+    for stage in stages[: stages.index(report.stage)]:
+        claim = evidence_of(bloc, stage).of(report.unit)
+        is_claimed = not is_half_year(stage) and _parts(name, claim)
+        if is_claimed and not _is_doubtful(name, measure, claim):
+            return None
+
     return diagnostic(
         MAY_LEAVE_OUT_PREDECESSORS,
         locate(report.unit, report.stage, name),
         measure=name,
         unit=report.unit,
-        value=own,
-        total=_combined(measure.merge, parts),
-        **advice,
+        value=report.values[name],
+        total=_combined(_parts(name, successor), measure),
     )
 
 
-def _may_go_on(successor: Registration, covenant: Covenant) -> bool:
-    """Say whether *successor* may have worked beside its predecessors, so that a figure may be of its own part."""
+def _is_doubtful(name: str, measure: Measure, successor: UnitEvidence) -> bool:
+    """Say whether the *successor* reports a figure that may be of its own part only, and that would matter."""
+    own = successor.report.values.get(name)
+    if own is None or name in successor.report.invalid:
+        return False
+    parts = _parts(name, successor)
+    if not parts:
+        return False
+    if _is_below_sum(own, parts, measure):
+        return True
+    if _is_new(successor.registration, successor.shared_covenant):
+        return False
+    if not is_needed(name, successor) or successor.is_excused_juror(
+        measure.id, Key.of(name).period or None
+    ):
+        return False
+    repeats_the_whole = len(parts) > 1 and abs(own - _combined(parts, measure)) <= _rounding(
+        parts, measure
+    )
+    return not repeats_the_whole and _combined([own, *parts], measure) != own
+
+
+def _parts(name: str, successor: UnitEvidence) -> list[Fraction]:
+    """Return the figures *name* that are not rejected, of the predecessors that *successor* took in whole."""
+    registration = successor.registration
+    successors = roster_of(successor.bloc).successors
+    reports = successor.bloc_evidence.reports
+    parts = []
+    for unit in registration.merged_from:
+        # Of a unit that was divided, nobody knows how much of this figure went to each part.
+        is_whole = (
+            len(successors[unit]) == 1 and registration.shares.get(unit, WHOLE_SHARE) == WHOLE_SHARE
+        )
+        report = reports.get(unit)
+        if is_whole and report and name in report.values and name not in report.invalid:
+            parts.append(report.values[name])
+    return parts
+
+
+def _is_new(successor: Registration, covenant: Covenant) -> bool:
+    """Say whether *successor* is known to have begun during the year. Any other may have worked beside the former."""
     first_day = successor.active.first
     if first_day is None:
-        # A merger takes two units, so where only one is listed, this is the other.
-        begins_later = merges_after(covenant.period_ids[0], successor, covenant)
-        return len(successor.merged_from) == 1 and not begins_later
-    return first_day <= (days_of_year(covenant).first or date.min)
+        return merges_after(covenant.period_ids[0], successor, covenant)
+    return first_day > (days_of_year(covenant).first or date.min)
 
 
-def _combined(merge: str, figures: list[Fraction]) -> Fraction:
-    return merged_value(merge, figures, [WHOLE_SHARE] * len(figures))
+def _combined(figures: list[Fraction], measure: Measure) -> Fraction:
+    return merged_value(measure.merge or "sum", figures, [WHOLE_SHARE] * len(figures))
 
 
 def _is_below_sum(own: Fraction, parts: list[Fraction], measure: Measure) -> bool:
-    """Say whether a new unit's *own* figure is too small to include the *parts* of its predecessors."""
+    """Say whether a unit's *own* figure is too small to include the *parts* of its predecessors."""
     # A figure that can be negative, such as a balance, may fall in the rest of the year.
     if measure.merge != "sum" or measure.quantity.low is None or measure.quantity.low < 0:
         return False
-    return own < sum(parts) - len(parts) * _most_rounded_up(measure.quantity)
+    return own < sum(parts) - _rounding(parts, measure)
 
 
-def _most_rounded_up(quantity: Quantity) -> Fraction:
-    """Return by how much a reported figure may exceed the true one. Money and decimals are rounded; counts are not."""
+def _rounding(parts: list[Fraction], measure: Measure) -> Fraction:
+    """Return by how much the *parts* together may be off. Money and decimals are rounded; counts are not."""
+    quantity = measure.quantity
     is_rounded = quantity.unit is Unit.MONEY or bool(quantity.decimals)
-    return quantity.grain / 2 if is_rounded and quantity.grain else Fraction(0)
+    return len(parts) * quantity.grain / 2 if is_rounded and quantity.grain else Fraction(0)
 
 
-def _reports_with(name: str, units: list[str], stage: str, bloc: Bloc) -> list[Report]:
-    """Return the reports of *units* at a *stage* that have the figure *name*, and no rejection of it."""
-    at_stage = evidence_of(bloc, stage).reports
-    reports = (at_stage[unit] for unit in units if unit in at_stage)
-    return [report for report in reports if name in report.values and name not in report.invalid]
+def is_needed(name: str, evidence: UnitEvidence) -> bool:
+    """Say whether the unit needs the figure *name*, such as `late@h1`."""
+    measure_id, _, its_period = name.partition("@")
+    if evidence.participation.lines_using(measure_id, its_period or None) is None:
+        return True  # only a tie-breaker or an award reads it
+    return any(
+        id_at_period(measure, period) == name
+        for line, period in live_lines(evidence)
+        for measure in measures_needed_by(line.formula, evidence.shared_covenant)
+    )

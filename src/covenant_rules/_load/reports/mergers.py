@@ -14,7 +14,7 @@ from covenant_rules._common.refusals import of_report
 from covenant_rules._common.semantics import undone
 from covenant_rules._common.stages import stage_name
 from covenant_rules._engine.compiled.bloc import Bloc, Report, is_before_merger
-from covenant_rules._engine.compiled.covenant import Covenant, Line, measures_needed_by
+from covenant_rules._engine.compiled.covenant import Covenant, Line
 from covenant_rules._engine.compiled.roster import keeps_its_figures, roster_of
 from covenant_rules._engine.compiled.switches import id_at_period
 from covenant_rules._engine.formula.interval import Interval
@@ -22,9 +22,8 @@ from covenant_rules._engine.formula.quantity import UNITS_IN_WORDS
 from covenant_rules._engine.formula.ranges import range_of
 from covenant_rules._engine.formula.tree import Apply, Op, arrange, symbols
 from covenant_rules._engine.scoring.evidence import UnitEvidence, evidence_of
-from covenant_rules._engine.scoring.gaps import live_lines
 from covenant_rules._load.reports.locating import Locate, keys_of, locate_any
-from covenant_rules._load.reports.merger_losses import loss_refusal
+from covenant_rules._load.reports.merger_losses import is_needed, loss_refusal
 from covenant_rules._load.tabular.cells import INVALID
 from covenant_rules._load.tabular.vocabulary import Vocabulary
 from covenant_rules._load.tabular.zero_figures import as_refusal, first_zero_key
@@ -131,7 +130,7 @@ def check_predecessors(bloc: Bloc, locate: Locate) -> Iterator[Diagnostic]:
                 problem = diagnostic(
                     code, at, measure=name, unit=unit, part=report.unit, stage=stage
                 )
-                is_lost = code != NOT_TAKEN_OVER and _is_needed(key, successor)
+                is_lost = code != NOT_TAKEN_OVER and is_needed(key, successor)
                 zero_key = first_zero_key([key], Vocabulary.of(bloc)) if is_lost else None
                 yield as_refusal(problem, zero_key)
 
@@ -168,7 +167,7 @@ def _check_rejections(
         if is_before_merger(name, successor.shared_covenant, successor.registration):
             continue
         is_missing = successor.measure_value(name) is None and name not in successor.report.invalid
-        if is_missing and _is_needed(name, successor):
+        if is_missing and is_needed(name, successor):
             yield diagnostic(
                 NOT_TAKEN_OVER,
                 locate(predecessor.unit, predecessor.stage, f"{INVALID}:{name}"),
@@ -177,18 +176,6 @@ def _check_rejections(
                 part=predecessor.unit,
                 own_help=word("files.rejected_for_predecessor").filled(),
             )
-
-
-def _is_needed(name: str, evidence: UnitEvidence) -> bool:
-    """Say whether the unit needs the figure *name*, such as `late@h1`."""
-    measure_id, _, its_period = name.partition("@")
-    if evidence.participation.lines_using(measure_id, its_period or None) is None:
-        return True  # only a tie-breaker or an award reads it
-    return any(
-        id_at_period(measure, period) == name
-        for line, period in live_lines(evidence)
-        for measure in measures_needed_by(line.formula, evidence.shared_covenant)
-    )
 
 
 def _why_not_taken_over(
