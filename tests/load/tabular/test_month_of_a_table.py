@@ -414,6 +414,7 @@ def test_a_title_that_gives_no_month_still_contradicts_a_copied_worksheet(tmp_pa
         "BẢNG ĐIỂM (thang điểm từ 1 đến 5/5)",
         "BẢNG ĐIỂM (chấm từ 0 đến 10/10)",
         "BẢNG ĐIỂM (từ 1-10/10)",
+        "Xếp loại: từ 7-8/10 điểm là Khá",
         "Kết quả xếp hạng từ 1 đến 12/12 đơn vị",
         "BẢNG ĐIỂM (Thông tư 08 - 12/4/2026)",
         "BẢNG ĐIỂM TIÊU CHÍ TỪ 1.4 ĐẾN 2.5",

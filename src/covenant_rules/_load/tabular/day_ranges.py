@@ -43,8 +43,8 @@ def _start_with_month(start: re.Match[str]) -> str:
     day, month, last_day, last_month, year = start.groups()
     if month:
         return f"tu {day}/{month}"
-    is_scale = last_day == last_month and not year  # from 1 to 5/5
-    if not last_day or is_scale:
+    # `Từ 7 đến 8/10` may be marks out of ten.
+    if not last_day or (int(last_day) <= int(last_month) and not year):
         return start[0]
     if int(day) <= int(last_day):
         return f"tu {day}/{last_month}"
