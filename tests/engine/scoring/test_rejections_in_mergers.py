@@ -164,14 +164,26 @@ def test_a_unit_that_goes_on_has_two_ways_to_count_both_parts():
     assert totals(score(with_cases(), {"a-cu": {"cases": 9}, "p": {"cases": 5}}, both)) == {"a": 86}
 
 
-@pytest.mark.parametrize(("claims_too", "refused_at"), [(False, 0), (True, 2)])
-@pytest.mark.parametrize("own", [2, 9])
-def test_only_a_sound_claim_can_be_corrected_at_a_later_stage(own, claims_too, refused_at):
-    year = parts({"a": {"cases": own}, "p": {"cases": 5}}, ABSORBING)
-    claims = [row | {"stage": "self"} for row in year["reports"] if claims_too or row["unit"] == "p"]
-    year["reports"] = claims + [row | {"stage": "final"} for row in year["reports"]]
+@pytest.mark.parametrize(
+    ("claims", "corrections", "refused_at"),
+    [
+        ({"p": 5, "q": 3}, {"a": 9}, 0),
+        ({"p": 5, "q": 3, "a": 8}, {"a": 2}, 0),
+        ({"p": 5, "q": 3, "a": 9}, {"a": 10}, 2),
+        ({"p": 5, "q": 3, "a": 2}, {"a": 3}, 2),
+        ({"p": 5}, {"a": 9}, 1),
+        ({"p": 5, "q": 3, "a": 8}, {"p": 20}, 1),
+    ],
+)
+def test_only_a_sound_claim_for_the_whole_unit_can_be_corrected(claims, corrections, refused_at):
+    reports = [
+        {"unit": unit, "stage": stage, "cases": cases}
+        for stage, figures in (("self", claims), ("final", corrections))
+        for unit, cases in figures.items()
+    ]
+    terms = with_cases() | {"corrects": {"final": "self"}}
 
-    assert errors_of(with_cases(), year) == ["E548"] * refused_at
+    assert errors_of(terms, parts({}, UNITS) | {"reports": reports}) == ["E548"] * refused_at
 
 
 @pytest.mark.parametrize(("own", "codes"), [(7, []), (6, ["E548"])])

@@ -67,14 +67,11 @@ def _own_figure_refusal(
         return None
     if not _is_doubtful(name, measure, successor):
         return None
-    # An appraiser may correct the figure that a sound claim gave at an earlier stage.
     stages = stages_in_order(bloc.stages, bloc.covenant.corrects)
-    for stage in stages[: stages.index(report.stage)]:
-        claim = evidence_of(bloc, stage).of(report.unit)
-        is_claimed = not is_half_year(stage) and _parts(name, claim)
-        if is_claimed and not _is_doubtful(name, measure, claim):
-            return None
-
+    earlier = [stage for stage in stages[: stages.index(report.stage)] if not is_half_year(stage)]
+    claims = (evidence_of(bloc, stage).of(report.unit) for stage in earlier)
+    if any(_corrects(claim, name, measure, successor) for claim in claims):
+        return None
     return diagnostic(
         MAY_LEAVE_OUT_PREDECESSORS,
         locate(report.unit, report.stage, name),
@@ -83,6 +80,19 @@ def _own_figure_refusal(
         value=report.values[name],
         total=_combined(_parts(name, successor), measure),
     )
+
+
+def _corrects(claim: UnitEvidence, name: str, measure: Measure, successor: UnitEvidence) -> bool:
+    """Say whether an appraiser gave the *successor* its figure in place of a sound *claim* for the whole unit."""
+    claimed = claim.report.values.get(name)
+    claimed_parts = _parts(name, claim)
+    # What one former unit claimed alone may be only a part.
+    if len(claimed_parts) + (claimed is not None) <= 1:
+        return False
+    # The figure stayed, and the appraiser changed a former unit's instead.
+    if claimed == successor.report.values[name] and claimed_parts != _parts(name, successor):
+        return False
+    return not _is_doubtful(name, measure, claim)
 
 
 def _is_doubtful(name: str, measure: Measure, successor: UnitEvidence) -> bool:
