@@ -373,6 +373,7 @@ def test_the_school_year_of_something_else_does_no_harm(tmp_path, line):
         "BẢNG ĐIỂM (từ ngày 01 đến ngày 31/3/2026)",
         "Kỳ: từ 01 - 31/3",
         "Kỳ: 01-31/3/2026",
+        "Kỳ: từ ngày 1 đến ngày 3/3",
         "Kỳ: từ: 01 đến 31/3",
         "Kỳ: từ 26 đến 25/3/2026",
         "Kỳ: từ 26 tháng 2 đến 25 tháng 3",
