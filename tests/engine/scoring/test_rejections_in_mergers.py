@@ -173,6 +173,7 @@ def test_a_unit_that_goes_on_has_two_ways_to_count_both_parts():
         ({"p": 5, "q": 3, "a": 2}, {"a": 3}, 2),
         ({"p": 5}, {"a": 9}, 1),
         ({"p": 5, "q": 3, "a": 8}, {"p": 20}, 1),
+        ({"p": 0, "a": 9}, {"p": 20, "a": 10}, 1),
     ],
 )
 def test_only_a_sound_claim_for_the_whole_unit_can_be_corrected(claims, corrections, refused_at):

@@ -89,8 +89,8 @@ def _corrects(claim: UnitEvidence, name: str, measure: Measure, successor: UnitE
     # What one former unit claimed alone may be only a part.
     if len(claimed_parts) + (claimed is not None) <= 1:
         return False
-    # The figure stayed, and the appraiser changed a former unit's instead.
-    if claimed == successor.report.values[name] and claimed_parts != _parts(name, successor):
+    # Where a former unit's figure has changed too, nobody knows whether this one allows for that.
+    if claimed_parts != _parts(name, successor):
         return False
     return not _is_doubtful(name, measure, claim)
 
