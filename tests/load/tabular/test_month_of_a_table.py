@@ -415,6 +415,8 @@ def test_a_title_that_gives_no_month_still_contradicts_a_copied_worksheet(tmp_pa
         "BẢNG ĐIỂM (thang điểm từ 1 đến 5/5)",
         "BẢNG ĐIỂM (chấm từ 0 đến 10/10)",
         "BẢNG ĐIỂM (từ 1-10/10)",
+        "BẢNG ĐIỂM (chấm từ 01 đến 10/10)",
+        "Kết quả tăng hạng từ 5 đến 2/12 đơn vị",
         "Xếp loại: từ 7-8/10 điểm là Khá",
         "Kết quả xếp hạng từ 1 đến 12/12 đơn vị",
         "BẢNG ĐIỂM (Thông tư 08 - 12/4/2026)",

@@ -45,8 +45,8 @@ def _start_with_month(start: re.Match[str]) -> str:
         return f"tu {day}/{month}"
     if not last_day:
         return start[0]
-    is_written_as_date = year or "ngay" in start[0] or day.startswith("0")
-    if not is_written_as_date and int(day) < int(last_day) <= int(last_month):
+    is_written_as_date = year or "ngay" in start[0]
+    if not is_written_as_date and int(last_day) <= int(last_month):
         return start[0]  # `từ 7 đến 8/10` may be marks out of ten
     if int(day) <= int(last_day):
         return f"tu {day}/{last_month}"
