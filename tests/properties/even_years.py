@@ -44,7 +44,8 @@ def with_even_results(year, tape):
 
 def is_still_known(key, covenant):
     name = key.removeprefix("not_applicable:").partition("@")[0]
-    return not name or name in covenant["measures"]
+    # The criteria that showed `flags` only for information are gone, so a merged unit's own would be in doubt.
+    return not name or (name in covenant["measures"] and name != "flags")
 
 
 def even_content(content, around, tape):

@@ -159,8 +159,8 @@ REPORTS = """unit,stage,measure,value,note
 so-tai-chinh,final,ho_so,93.5,
 so-tai-chinh,final,xong,90,minh họa
 so-tai-chinh,final,nhan,100,
-so-cu,final,xong,5,
-so-cu,final,nhan,5,
+so-cu,final,xong,0,
+so-cu,final,nhan,0,
 so-tai-chinh,final,tap_huan,có,
 so-tai-chinh,final,ke_hoach,tot,
 so-tai-chinh,final,ngay,2026-06-30,
