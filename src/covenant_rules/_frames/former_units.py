@@ -6,15 +6,16 @@ import polars as pl
 
 from covenant_rules._engine.compiled.bloc import Bloc, is_before_merger
 from covenant_rules._engine.compiled.roster import keeps_its_figures, roster_of
+from covenant_rules._frames.not_plain import NotPlainError
 from covenant_rules._frames.tables import Table
 from covenant_rules._load.tabular.cells import UNIT
 
 
-def has_figures_for_successor(table: Table, bloc: Bloc) -> bool:
-    """Say whether some former unit has a filled cell for the time from its merger on."""
+def require_no_figures_for_successor(table: Table, bloc: Bloc) -> None:
+    """Raise `NotPlainError` if some former unit has a filled cell for the time from its merger on."""
     roster = roster_of(bloc)
     if not roster.successors:
-        return False
+        return
     is_former = pl.col(UNIT).cast(pl.String).is_in(list(roster.successors))
     for row in table.rows.lazy().filter(is_former).collect().iter_rows(named=True):
         former = str(row[UNIT])
@@ -24,5 +25,4 @@ def has_figures_for_successor(table: Table, bloc: Bloc) -> bool:
             if keeps_its_figures(bloc, former, successor):
                 continue
             if not all(is_before_merger(name, bloc.covenant, successor) for name in filled):
-                return True
-    return False
+                raise NotPlainError(cause="mergers")
