@@ -196,6 +196,22 @@ def test_rounded_sums_of_money_need_not_add_up_exactly(own, codes):
     assert errors_of(terms, parts(CASES | {"a": {"cases": own}}, UNITS)) == codes
 
 
+@pytest.mark.parametrize(("own", "codes"), [(4, []), (5, ["E548"])])
+def test_a_mean_of_money_is_off_by_half_a_step_at_most(own, codes):
+    line = {"award": "core.achievement", "with": {"target": 10}, "from": {"actual": "cases"}}
+    terms = covenant(criterion(lines=[line]), measures={"cases": COUNT | {"unit": "money", "merge": "mean"}})
+
+    assert errors_of(terms, parts(CASES | {"a": {"cases": own}}, UNITS)) == codes
+
+
+def test_a_table_too_large_to_combine_drops_no_former_unit(monkeypatch):
+    monkeypatch.setattr("covenant_rules._load.tabular.frame_reader.MAX_CELLS", 1)
+    bloc = cr.load(with_cases(), registrations=parts({}, ABSORBING)["registrations"])
+
+    with pytest.raises(cr.CovenantError, match=r"after its merger|sau khi sáp nhập"):
+        cr.score(bloc, pl.DataFrame({"unit": ["a", "p"], "cases": [9, 5]}))
+
+
 def test_a_figure_for_information_may_fall_after_a_merger():
     terms = covenant(criterion(lines=LINES[:1]), measures={"cases": COUNT | {"merge": "sum"}})
     staff = {"id": "1.2", "title": "Biên chế", "points": 0, "indicator": {"figure": "cases", "better": "lower"}}

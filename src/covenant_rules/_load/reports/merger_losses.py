@@ -107,14 +107,13 @@ def _is_doubtful(name: str, measure: Measure, successor: UnitEvidence) -> bool:
         return True
     if _is_new(successor.registration, successor.shared_covenant):
         return False
-    if not is_needed(name, successor) or successor.is_excused_juror(
-        measure.id, Key.of(name).period or None
-    ):
+    period = Key.of(name).period or None
+    if not is_needed(name, successor) or successor.is_excused_juror(measure.id, period):
         return False
-    repeats_the_whole = len(parts) > 1 and abs(own - _combined(parts, measure)) <= _rounding(
-        parts, measure
-    )
-    return not repeats_the_whole and _combined([own, *parts], measure) != own
+    difference = abs(own - _combined(parts, measure))
+    if len(parts) > 1 and difference <= _rounding(parts, measure):
+        return False  # it repeats the figure of the whole
+    return _combined([own, *parts], measure) != own
 
 
 def _parts(name: str, successor: UnitEvidence) -> list[Fraction]:
@@ -158,7 +157,8 @@ def _rounding(parts: list[Fraction], measure: Measure) -> Fraction:
     """Return by how much the *parts* together may be off. Money and decimals are rounded; counts are not."""
     quantity = measure.quantity
     is_rounded = quantity.unit is Unit.MONEY or bool(quantity.decimals)
-    return len(parts) * quantity.grain / 2 if is_rounded and quantity.grain else Fraction(0)
+    of_one = quantity.grain / 2 if is_rounded and quantity.grain else Fraction(0)
+    return of_one * len(parts) if measure.merge == "sum" else of_one
 
 
 def is_needed(name: str, evidence: UnitEvidence) -> bool:
