@@ -5,8 +5,6 @@ Such a figure counts in place of theirs together, so it holds only for what they
 
 from __future__ import annotations
 
-import covenant_rules as cr
-
 from covenant_rules_server.state.answers import Answers
 from covenant_rules_server.state.keys import Key, period_of
 from covenant_rules_server.state.rules import Rules
@@ -18,23 +16,28 @@ def outdated_by_former_units(snapshot: Snapshot, answers: Answers) -> list[str]:
     registration = snapshot.rules.registrations[answers.unit]
     if registration.unit != answers.unit or not registration.merged_from:
         return []
-    formers = [snapshot.answers(unit) for unit in registration.merged_from]
-    return [
-        key
-        for key, decision in answers.decided.items()
-        if decision.value
-        and snapshot.round.period in ("", period_of(key))
-        and _is_merged(key, registration, snapshot.rules)
-        and any(former.latest(key) > decision.pk for former in formers)
-    ]
+    outdated = []
+    for key, decision in answers.decided.items():
+        if not decision.value or snapshot.round.period not in ("", period_of(key)):
+            continue
+        formers = _formers_that_count(key, answers.unit, snapshot.rules)
+        if any(snapshot.answers(former).latest(key) > decision.pk for former in formers):
+            outdated.append(key)
+    return outdated
 
 
-def _is_merged(key: str, successor: cr.Registration, rules: Rules) -> bool:
-    """Say whether the former units' figures under *key* are put together for their *successor*."""
-    covenant = rules.bloc.covenant
-    measure = covenant.measures.get(Key.parse(key).stem)
+def _formers_that_count(key: str, unit: str, rules: Rules) -> list[str]:
+    """Return the former units whose figures under *key* are put together for *unit*."""
+    measure = rules.bloc.covenant.measures.get(Key.parse(key).stem)
     if measure is None or not measure.merge:
-        return False
-    periods = [period.id for period in covenant.periods]
-    earlier = periods[: periods.index(successor.merged_in)] if successor.merged_in else []
-    return period_of(key) not in earlier
+        return []
+    successor = rules.registrations[unit]
+    if not successor.merged_in:
+        return list(successor.merged_from)
+    # One that stands for itself in this period, as before the merger or after giving a share away, keeps its figure.
+    return [
+        former
+        for former in successor.merged_from
+        if former in rules.successors
+        or period_of(key) not in rules.bloc.periods_answered_for(rules.registrations[former])
+    ]
