@@ -196,12 +196,18 @@ def test_rounded_sums_of_money_need_not_add_up_exactly(own, codes):
     assert errors_of(terms, parts(CASES | {"a": {"cases": own}}, UNITS)) == codes
 
 
-@pytest.mark.parametrize(("own", "codes"), [(4, []), (5, ["E548"])])
-def test_a_mean_of_money_is_off_by_half_a_step_at_most(own, codes):
+@pytest.mark.parametrize(
+    ("formers", "own", "codes"),
+    # 4.5, 4.5 and 3.5 are reported as 5, 5 and 4, and their mean of 4.17 as 4.
+    [((5, 3), 4, []), ((5, 3), 5, ["E548"]), ((5, 5, 4), 4, []), ((5, 5, 4), 6, ["E548"])],
+)
+def test_a_mean_of_money_is_off_by_less_than_a_step(formers, own, codes):
+    figures = {f"p{number}": {"cases": value} for number, value in enumerate(formers)}
+    year = parts(figures | {"a": {"cases": own}}, {"a": {"merged_from": list(figures)}})
     line = {"award": "core.achievement", "with": {"target": 10}, "from": {"actual": "cases"}}
     terms = covenant(criterion(lines=[line]), measures={"cases": COUNT | {"unit": "money", "merge": "mean"}})
 
-    assert errors_of(terms, parts(CASES | {"a": {"cases": own}}, UNITS)) == codes
+    assert errors_of(terms, year) == codes
 
 
 def test_a_table_too_large_to_combine_drops_no_former_unit(monkeypatch):

@@ -157,8 +157,12 @@ def _rounding(parts: list[Fraction], measure: Measure) -> Fraction:
     """Return by how much the *parts* together may be off. Money and decimals are rounded; counts are not."""
     quantity = measure.quantity
     is_rounded = quantity.unit is Unit.MONEY or bool(quantity.decimals)
-    of_one = quantity.grain / 2 if is_rounded and quantity.grain else Fraction(0)
-    return of_one * len(parts) if measure.merge == "sum" else of_one
+    if not is_rounded or not quantity.grain:
+        return Fraction(0)
+    if measure.merge == "sum":
+        return len(parts) * quantity.grain / 2
+    # A mean and the unit's own figure are both rounded, so they differ by less than a whole step.
+    return quantity.grain * (len(parts) - 1) / len(parts)
 
 
 def is_needed(name: str, evidence: UnitEvidence) -> bool:
