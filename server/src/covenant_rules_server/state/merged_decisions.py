@@ -7,6 +7,7 @@ from __future__ import annotations
 
 from covenant_rules_server.state.answers import Answers
 from covenant_rules_server.state.keys import Key, period_of
+from covenant_rules_server.state.merged_targets import WHOLE, extent_of
 from covenant_rules_server.state.rules import Rules
 from covenant_rules_server.state.snapshots import Snapshot
 
@@ -32,12 +33,16 @@ def _formers_that_count(key: str, unit: str, rules: Rules) -> list[str]:
     if measure is None or not measure.merge:
         return []
     successor = rules.registrations[unit]
-    if not successor.merged_in:
+    periods = [period.id for period in rules.bloc.covenant.periods]
+    earlier = periods[: periods.index(successor.merged_in)] if successor.merged_in else []
+    if not earlier:
         return list(successor.merged_from)
-    # One that stands for itself in this period, as before the merger or after giving a share away, keeps its figure.
-    return [
-        former
-        for former in successor.merged_from
-        if former in rules.successors
-        or period_of(key) not in rules.bloc.periods_answered_for(rules.registrations[former])
-    ]
+    if period_of(key) in earlier:
+        return []
+    return [former for former in successor.merged_from if not _goes_on(former, rules)]
+
+
+def _goes_on(former: str, rules: Rules) -> bool:
+    """Say whether a unit gave only a share away, so that its later figures are its own."""
+    taken = sum(extent_of(other).get(former, 0) for other in rules.bloc.registrations)
+    return former not in rules.successors and taken < WHOLE
